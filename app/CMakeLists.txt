@@ -32,19 +32,16 @@ target_sources(castello_app PRIVATE
     cli/showstatus.cpp
     cli/writefiles.cpp
     importfiles.cpp
-    providers/proxmox/cli/adopt.cpp
-    providers/proxmox/cli/images.cpp
-    providers/proxmox/cli/provider.cpp
     startup.cpp
 )
-target_link_libraries(castello_app PUBLIC castello_engine)
+target_link_libraries(castello_app PUBLIC castello_opening)
 qt_add_resources(castello_app samples PREFIX /samples BASE ${CMAKE_SOURCE_DIR}/resources/samples
     FILES ${CMAKE_SOURCE_DIR}/resources/samples/tazlab.castle.yaml)
 
 # The window: a library too, so that tests drive it in process.
 castello_add_library(castello_window)
 add_subdirectory(panels)
-add_subdirectory(providers/proxmox/window)
+add_subdirectory(providers)
 add_subdirectory(run)
 add_subdirectory(widgets)
 add_subdirectory(window)

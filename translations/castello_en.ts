@@ -64,7 +64,7 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Connect to your Proxmox VE</source>
+        <source>Connect to your %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -118,13 +118,13 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Draws, deploys and destroys Kubernetes clusters of Talos Linux on Proxmox VE.
-
-It sends nothing about you anywhere. Licence: Apache 2.0.</source>
+        <source>&amp;Close</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Close</source>
+        <source>Draws, deploys and destroys Kubernetes clusters of Talos Linux on %1.
+
+It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -170,10 +170,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>it is a copy of %1 with the same address inside; destroy it in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
         <translation type="unfinished"></translation>
     </message>
@@ -183,14 +179,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>the castle has no machine “%1”; it has %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no VM %1 in sight; put it into the pool %2 in Proxmox, where the castle&apos;s machines are</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them in Proxmox</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -204,6 +192,30 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>it could not be read (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VMs at %1 cannot be adopted; deploy the machine anew</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no VM %1 in sight; %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>see that the castle&apos;s credentials may read it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>put it into the pool %1 in Proxmox, where the castle&apos;s machines are</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -388,10 +400,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Shows the machine&apos;s VM, or the host, in the provider&apos;s own web interface</source>
         <translation type="unfinished"></translation>
     </message>
@@ -400,7 +408,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Finds an item on the canvas by its name, address or VMID</source>
+        <source>Finds an item on the canvas by its name, address or %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -473,10 +481,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Proxmox node</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Drop control planes or workers here</source>
         <translation type="unfinished"></translation>
     </message>
@@ -510,10 +514,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>gateway %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>bridge %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -739,10 +739,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” is not a host; write provider and host, for example home/pve</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
         <translation type="unfinished"></translation>
     </message>
@@ -846,6 +842,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>“%1” can have only one of vip, address, dns and loadBalancer</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>“%1” is not a host; write provider and host, for example home/%2</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::CastleSchema</name>
@@ -931,7 +931,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::CodeDesk</name>
+    <name>castello::CodePrompt</name>
     <message>
         <source>no code was given</source>
         <translation type="unfinished"></translation>
@@ -1114,10 +1114,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Something between the host and the internet shows a certificate of its own.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1178,23 +1174,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>See in Proxmox that the VM has the data disk, with the size that the castle says.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The VM runs, and Talos is not heard at its planned address.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open the VM&apos;s console in Proxmox. Talos shows no address or another one: bridge or VLAN lead elsewhere. It starts over and over: the processor type is too old for it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The machine took its config and did not come back with it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open the VM&apos;s console in Proxmox: Talos says there what it waits for. A worker waits for the first control plane.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1218,23 +1202,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Look at its console in Proxmox; run again when it has ended.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The cause is not known.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>See what the step said, and the VM&apos;s console in Proxmox.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The service of a system extension does not start.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open the VM&apos;s console in Proxmox: Talos names the service and what it lacks.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1251,6 +1223,34 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>See that its name leads to this castle&apos;s control planes, and that each of them runs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the VM&apos;s console: Talos names the service and what it lacks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the VM has the data disk, with the size that the castle says.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the VM&apos;s console. Talos shows no address or another one: its network or VLAN leads elsewhere. It starts over and over: the processor type is too old for it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the VM&apos;s console: Talos says there what it waits for. A worker waits for the first control plane.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look at its console; run again when it has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See what the step said, and the VM&apos;s console.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1496,15 +1496,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 runs, but its host %2 is cut off from Proxmox; see that the host reaches the others again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>an interrupted run was to make VM %1 on %2, and there is one that the token may not see. If it is locked it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>VM %1 is on its way to another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2062,27 +2062,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::FluxCommands</name>
     <message>
-        <source>Have Flux &amp;follow Git now</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Brings the selected part, or everything, to what stands in the workloads repository</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Have Flux leave &amp;it as it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Flux keeps off the selected part, or off everything, whatever changes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Have Flux &amp;go on</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Ends a rest of the selected part, or of everything</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2133,6 +2117,22 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>As in Git, as far as it was compared:
 %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Flux reconcile</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux susp&amp;end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux resu&amp;me</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ends the suspension of the selected part, or of everything</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2798,6 +2798,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>%1 sends us in a circle; try again later.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>it has no address yet</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::IdentityCommands</name>
@@ -2818,11 +2822,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>There is no age identity in %1 yet: connecting to Proxmox VE makes one.</source>
+        <source>Your age identity is on the clipboard: paste it where it is safe, then copy something else.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Your age identity is on the clipboard: paste it where it is safe, then copy something else.</source>
+        <source>There is no age identity in %1 yet: connecting to %2 makes one.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3267,10 +3271,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>none yet; VMID %1 if free</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Talos</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3315,60 +3315,8 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>creates VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>clones VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>starts VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>stops VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>shuts VM %1 down</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>restarts VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>destroys VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>moves VM %1 to another host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>takes a snapshot of VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>grows a disk of VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>backs VM %1 up</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>downloads %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1, since %2</source>
         <comment>what a provider is at, and a time</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox now</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3391,6 +3339,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Flux says</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Provider now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none yet; %1 %2 if that is free</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::InspectorForm</name>
@@ -3409,14 +3369,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A Proxmox node that machines live on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The host’s name in Proxmox. Another name means another host: machines that were made on the old one move.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3462,6 +3414,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Its namespace on the cluster too. Under a new name it is another application, which does not see what the old one stored.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1 that machines live on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host’s name in %1. Another name means another host: machines that were made on the old one move.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::InspectorPanel</name>
@@ -3486,10 +3446,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Shows it in the provider&apos;s own web interface, in the browser</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3504,10 +3460,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::ItemFinder</name>
     <message>
-        <source>Name, address or VMID</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Item to find</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3519,6 +3471,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>%1 of %2</source>
         <comment>hits of a search</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name, address or %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3549,6 +3505,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4151,14 +4111,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Connect to Proxmox VE…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The last rehearsal of this castle did not come to its end. Resume shows what is left to do for the castle as it is drawn now, asks, and does it.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4306,15 +4258,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 is an example; write the address of your repository into the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lab does not play %1, so this castle cannot be rehearsed</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4323,11 +4275,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>%1 ×%2</source>
         <comment>a group and how many machines it has</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox VE</source>
-        <comment>type of a provider</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4435,10 +4382,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>&amp;Remove	Del</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>castello::OutlineView</name>
@@ -4489,15 +4432,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Palette</name>
     <message>
         <source>Host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A Proxmox server that machines live on.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4518,10 +4461,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Addresses for machines, and the bridge that they are on.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4580,6 +4519,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Something of your own from an image: a blog, a shop.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1 that machines live on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses for machines, and how they reach the outside.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::PalettePanel</name>
@@ -4588,7 +4535,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The text has errors; mend these first.</source>
+        <source>The text has errors; fix them first.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4654,17 +4601,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
 </context>
 <context>
-    <name>castello::PassphraseDesk</name>
-    <message>
-        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no passphrase was given</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::PassphraseKeyStore</name>
     <message>
         <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
@@ -4672,6 +4608,17 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>the passphrase file %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::PassphrasePrompt</name>
+    <message>
+        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no passphrase was given</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4852,10 +4799,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VMID</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5107,10 +5050,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is at %2 in Proxmox and at %3 in the castle, and does not answer at either; see that it runs, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5246,7 +5185,19 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take it out of the Proxmox cluster (pvecm delnode), or its machines out of the castle (absent: true)</source>
+        <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No changes: the world is as the castle says.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to create, %2 to change, %3 to destroy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5800,14 +5751,6 @@ Drag it onto the canvas, or press Enter.</source>
         <source>Does every quick fix, as one step that can be undone</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>Connect to Pro&amp;xmox VE…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Takes hosts, storages and bridges from the server itself</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5908,11 +5851,15 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open in Proxmox</source>
+        <source>No browser could be opened here. The address is:</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No browser could be opened here. The address is:</source>
+        <source>Castello knows no web interface of this provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;in the browser</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6058,6 +6005,93 @@ Drag it onto the canvas, or press Enter.</source>
         <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Proxmox node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VMID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>bridge %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Proxmox server of “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Connect to Proxmox VE…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect to Pro&amp;xmox VE…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;in Proxmox</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::ProxmoxTask</name>
+    <message>
+        <source>creates VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>clones VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>starts VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stops VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>shuts VM %1 down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>destroys VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>moves VM %1 to another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>takes a snapshot of VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>grows a disk of VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>backs VM %1 up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>downloads %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::QuickFix</name>
@@ -6100,10 +6134,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM in Proxmox and run this again; nothing was done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6113,10 +6143,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>%1 to come back without its data of etcd</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 did not come back after its data of etcd was wiped; look at its console in Proxmox, then run this again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6144,10 +6170,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM in Proxmox. Then run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6157,6 +6179,18 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>what %1 has is kept in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6664,10 +6698,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castello is at work. What shall happen to the run?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>A run that is stopped leaves everything as it is then. The next start offers to resume it.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6731,6 +6761,10 @@ Drag it onto the canvas, or press Enter.</source>
         <source>Go &amp;on with the run</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Castello is at work. What do you want to do?</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunController</name>
@@ -6739,21 +6773,21 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>The castle has %n error(s); mend them first, see Problems.</source>
-        <translation>
-            <numerusform>The castle has %n error; mend them first, see Problems.</numerusform>
-            <numerusform>The castle has %n errors; mend them first, see Problems.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The castle has no provider yet: connect to Proxmox VE, in the Castle menu.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
         <source>%n thing(s) stand in the way of this castle; nothing was done. See Problems.</source>
         <translation>
             <numerusform>%n thing stands in the way of this castle; nothing was done. See Problems.</numerusform>
             <numerusform>%n things stand in the way of this castle; nothing was done. See Problems.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n error(s); fix them first, see Problems.</source>
+        <translation>
+            <numerusform>The castle has %n error; fix them first, see Problems.</numerusform>
+            <numerusform>The castle has %n errors; fix them first, see Problems.</numerusform>
         </translation>
     </message>
 </context>
@@ -7022,10 +7056,6 @@ After: %2</source>
 <context>
     <name>castello::RunReport</name>
     <message>
-        <source>%1 is gone: no VM, disk, cloud-init volume or pool member of it is left.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The drawing and the images stay: Deploy makes it rise again.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7144,6 +7174,10 @@ After: %2</source>
     <message>
         <source>Most likely: %1 %2</source>
         <comment>cause, remedy</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7736,10 +7770,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Let pods run on %1 again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Shut down %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7769,6 +7799,18 @@ After: %2</source>
     </message>
     <message>
         <source>Take a snapshot of etcd on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uncordon %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8116,10 +8158,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1, port %2, does not speak HTTPS; Proxmox&apos;s interface is usually at port 8006.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8129,6 +8167,10 @@ After: %2</source>
     </message>
     <message>
         <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8280,10 +8322,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” has no host to live on; name one, for example [home/pve]</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8335,10 +8373,6 @@ After: %2</source>
             <numerusform>Only %n machine has a data disk for Longhorn, so volumes stay degraded</numerusform>
             <numerusform>Only %n machines have a data disk for Longhorn, so volumes stay degraded</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The castle “%1” has no id, so it can only be rehearsed; save a copy of your own with castello new --from</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>“%1” is no known version; write it like %2</source>
@@ -8792,10 +8826,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the Proxmox server of “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the mirror of %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8825,6 +8855,10 @@ After: %2</source>
     </message>
     <message>
         <source>Take other addresses in “%1”, or correct “%2”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8988,6 +9022,22 @@ After: %2</source>
     </message>
     <message>
         <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets for %1 are not there; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is nothing that Proxmox VE does</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is gone; plan again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9439,10 +9489,6 @@ Stopping; what runs is brought to a safe point. Press again to end at once.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Done: no VM, disk, cloud-init volume or pool member of %1 is left. Images stay for the next time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>nothing was typed; nothing was stored</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9456,10 +9502,6 @@ Stopping; what runs is brought to a safe point. Press again to end at once.
     </message>
     <message>
         <source>the two passphrases differ; nothing was stored</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No changes: the world is as the castle says.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9561,10 +9603,6 @@ Usage: castello [FILE] opens the window, castello COMMAND works without one:
     </message>
     <message>
         <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to create, %2 to change, %3 to destroy</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10046,6 +10084,10 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

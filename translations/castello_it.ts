@@ -64,8 +64,8 @@
         <translation>Mostra i problemi</translation>
     </message>
     <message>
-        <source>Connect to your Proxmox VE</source>
-        <translation>Collegarsi al proprio Proxmox VE</translation>
+        <source>Connect to your %1</source>
+        <translation>Collegarsi al proprio %1</translation>
     </message>
 </context>
 <context>
@@ -118,16 +118,16 @@
         <translation>Castello %1</translation>
     </message>
     <message>
-        <source>Draws, deploys and destroys Kubernetes clusters of Talos Linux on Proxmox VE.
-
-It sends nothing about you anywhere. Licence: Apache 2.0.</source>
-        <translation>Disegna, distribuisce e distrugge cluster Kubernetes di Talos Linux su Proxmox VE.
-
-Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>&amp;Chiudi</translation>
+    </message>
+    <message>
+        <source>Draws, deploys and destroys Kubernetes clusters of Talos Linux on %1.
+
+It sends nothing about you anywhere. Licence: Apache 2.0.</source>
+        <translation>Disegna, distribuisce e distrugge cluster Kubernetes di Talos Linux su %1.
+
+Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
@@ -172,10 +172,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>%1 è già la VM %2; togliere prima quella</translation>
     </message>
     <message>
-        <source>it is a copy of %1 with the same address inside; destroy it in Proxmox</source>
-        <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggerla in Proxmox</translation>
-    </message>
-    <message>
         <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
         <translation>anche un&apos;altra VM porta l&apos;identità di %1, vedi “castello status”; eliminare prima quella</translation>
     </message>
@@ -186,14 +182,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>the castle has no machine “%1”; it has %2</source>
         <translation>il castello non ha una macchina “%1”; ha %2</translation>
-    </message>
-    <message>
-        <source>there is no VM %1 in sight; put it into the pool %2 in Proxmox, where the castle&apos;s machines are</source>
-        <translation>non si vede alcuna VM %1; metterla in Proxmox nel pool %2, dove sono le macchine del castello</translation>
-    </message>
-    <message>
-        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them in Proxmox</source>
-        <translation>i suoi dischi devono essere come dice il castello, e qui non vengono mai toccati (%1: %2, richiesto %3); aggiungerli o ingrandirli in Proxmox</translation>
     </message>
     <message>
         <source>none</source>
@@ -207,6 +195,30 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>it could not be read (%1)</source>
         <translation>non è stato possibile leggerla (%1)</translation>
+    </message>
+    <message>
+        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
+        <translation>i suoi dischi devono essere come dice il castello, e qui non vengono mai toccati (%1: %2, richiesto %3); aggiungerli o ingrandirli a mano</translation>
+    </message>
+    <message>
+        <source>VMs at %1 cannot be adopted; deploy the machine anew</source>
+        <translation>le VM presso %1 non si possono adottare; creare di nuovo la macchina con un deploy</translation>
+    </message>
+    <message>
+        <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
+        <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggerla a mano</translation>
+    </message>
+    <message>
+        <source>there is no VM %1 in sight; %2</source>
+        <translation>non si vede alcuna VM %1; %2</translation>
+    </message>
+    <message>
+        <source>see that the castle&apos;s credentials may read it</source>
+        <translation>controllare che le credenziali del castello possano vederla</translation>
+    </message>
+    <message>
+        <source>put it into the pool %1 in Proxmox, where the castle&apos;s machines are</source>
+        <translation>metterla in Proxmox nel pool %1, dove sono le macchine del castello</translation>
     </message>
 </context>
 <context>
@@ -390,10 +402,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Aggiunge un altro elemento uguale a ciascuno di quelli selezionati</translation>
     </message>
     <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation>Apri &amp;in Proxmox</translation>
-    </message>
-    <message>
         <source>Shows the machine&apos;s VM, or the host, in the provider&apos;s own web interface</source>
         <translation>Mostra la VM della macchina, o l&apos;host, nell&apos;interfaccia web del provider</translation>
     </message>
@@ -402,8 +410,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>&amp;Trova…</translation>
     </message>
     <message>
-        <source>Finds an item on the canvas by its name, address or VMID</source>
-        <translation>Trova un elemento sul disegno per nome, indirizzo o VMID</translation>
+        <source>Finds an item on the canvas by its name, address or %1</source>
+        <translation>Trova un elemento sul disegno per nome, indirizzo o %1</translation>
     </message>
 </context>
 <context>
@@ -475,10 +483,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Trascinarle su un host</translation>
     </message>
     <message>
-        <source>Proxmox node</source>
-        <translation>Nodo Proxmox</translation>
-    </message>
-    <message>
         <source>Drop control planes or workers here</source>
         <translation>Rilasciare qui control plane o worker</translation>
     </message>
@@ -513,10 +517,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>gateway %1</source>
         <translation>gateway %1</translation>
-    </message>
-    <message>
-        <source>bridge %1</source>
-        <translation>bridge %1</translation>
     </message>
     <message>
         <source>VIP %1</source>
@@ -741,10 +741,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>“%1” non è un UUID; castello new ne crea uno</translation>
     </message>
     <message>
-        <source>“%1” is not a host; write provider and host, for example home/pve</source>
-        <translation>“%1” non è un host; scrivere provider e host, per esempio home/pve</translation>
-    </message>
-    <message>
         <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
         <translation>“%1” non è un intervallo di VMID; scrivere il primo e l&apos;ultimo, per esempio 420-499</translation>
     </message>
@@ -848,6 +844,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>“%1” can have only one of vip, address, dns and loadBalancer</source>
         <translation>“%1” può avere solo uno tra vip, address, dns e loadBalancer</translation>
     </message>
+    <message>
+        <source>“%1” is not a host; write provider and host, for example home/%2</source>
+        <translation>“%1” non è un host; scrivere provider e host, per esempio home/%2</translation>
+    </message>
 </context>
 <context>
     <name>castello::CastleSchema</name>
@@ -933,7 +933,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::CodeDesk</name>
+    <name>castello::CodePrompt</name>
     <message>
         <source>no code was given</source>
         <translation>nessun codice inserito</translation>
@@ -1116,10 +1116,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>L&apos;host non raggiunge Internet, o non ha un DNS.</translation>
     </message>
     <message>
-        <source>Mend that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
-        <translation>Rimediare, oppure impostare “imageTransfer: upload”: allora è questo computer a scaricare l&apos;immagine.</translation>
-    </message>
-    <message>
         <source>Something between the host and the internet shows a certificate of its own.</source>
         <translation>Qualcosa tra l&apos;host e Internet mostra un certificato proprio.</translation>
     </message>
@@ -1180,24 +1176,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Nessun disco della macchina è adatto al volume.</translation>
     </message>
     <message>
-        <source>See in Proxmox that the VM has the data disk, with the size that the castle says.</source>
-        <translation>Controllare in Proxmox che la VM abbia il disco dati, con la dimensione indicata nel castello.</translation>
-    </message>
-    <message>
         <source>The VM runs, and Talos is not heard at its planned address.</source>
         <translation>La VM è accesa, ma Talos non risponde all&apos;indirizzo previsto.</translation>
     </message>
     <message>
-        <source>Open the VM&apos;s console in Proxmox. Talos shows no address or another one: bridge or VLAN lead elsewhere. It starts over and over: the processor type is too old for it.</source>
-        <translation>Aprire la console della VM in Proxmox. Se Talos non mostra alcun indirizzo, o ne mostra un altro, il bridge o la VLAN portano altrove. Se si riavvia di continuo, il tipo di processore è troppo vecchio.</translation>
-    </message>
-    <message>
         <source>The machine took its config and did not come back with it.</source>
         <translation>La macchina ha preso la sua configurazione, ma poi non si è più fatta sentire.</translation>
-    </message>
-    <message>
-        <source>Open the VM&apos;s console in Proxmox: Talos says there what it waits for. A worker waits for the first control plane.</source>
-        <translation>Aprire la console della VM in Proxmox: lì Talos dice che cosa aspetta. Un worker aspetta il primo control plane.</translation>
     </message>
     <message>
         <source>The control planes run, and the endpoint&apos;s address does not answer from here.</source>
@@ -1220,24 +1204,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>La macchina non si spegne: sta ancora smontando qualcosa.</translation>
     </message>
     <message>
-        <source>Look at its console in Proxmox; run again when it has ended.</source>
-        <translation>Guardare la sua console in Proxmox; riprovare quando ha finito.</translation>
-    </message>
-    <message>
         <source>The cause is not known.</source>
         <translation>La causa non è nota.</translation>
     </message>
     <message>
-        <source>See what the step said, and the VM&apos;s console in Proxmox.</source>
-        <translation>Guardare che cosa ha detto il passo, e la console della VM in Proxmox.</translation>
-    </message>
-    <message>
         <source>The service of a system extension does not start.</source>
         <translation>Il servizio di un&apos;estensione di sistema non parte.</translation>
-    </message>
-    <message>
-        <source>Open the VM&apos;s console in Proxmox: Talos names the service and what it lacks.</source>
-        <translation>Aprire la console della VM in Proxmox: Talos nomina il servizio e ciò che gli manca.</translation>
     </message>
     <message>
         <source>Flux did not get it done in time.</source>
@@ -1254,6 +1226,34 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>See that its name leads to this castle&apos;s control planes, and that each of them runs.</source>
         <translation>Controlla che il suo nome porti ai control plane di questo castello e che siano tutti accesi.</translation>
+    </message>
+    <message>
+        <source>Open the VM&apos;s console: Talos names the service and what it lacks.</source>
+        <translation>Aprire la console della VM: Talos nomina il servizio e ciò che gli manca.</translation>
+    </message>
+    <message>
+        <source>See that the VM has the data disk, with the size that the castle says.</source>
+        <translation>Controllare che la VM abbia il disco dati, con la dimensione indicata nel castello.</translation>
+    </message>
+    <message>
+        <source>Open the VM&apos;s console. Talos shows no address or another one: its network or VLAN leads elsewhere. It starts over and over: the processor type is too old for it.</source>
+        <translation>Aprire la console della VM. Se Talos non mostra alcun indirizzo, o ne mostra un altro, la rete o la VLAN portano altrove. Se si riavvia di continuo, il tipo di processore è troppo vecchio.</translation>
+    </message>
+    <message>
+        <source>Open the VM&apos;s console: Talos says there what it waits for. A worker waits for the first control plane.</source>
+        <translation>Aprire la console della VM: lì Talos dice che cosa aspetta. Un worker aspetta il primo control plane.</translation>
+    </message>
+    <message>
+        <source>Look at its console; run again when it has ended.</source>
+        <translation>Guardare la sua console; riprovare quando ha finito.</translation>
+    </message>
+    <message>
+        <source>See what the step said, and the VM&apos;s console.</source>
+        <translation>Guardare che cosa ha detto il passo, e la console della VM.</translation>
+    </message>
+    <message>
+        <source>Fix that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
+        <translation>Rimediare, oppure impostare “imageTransfer: upload”: allora è questo computer a scaricare l&apos;immagine.</translation>
     </message>
 </context>
 <context>
@@ -1499,16 +1499,16 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>annullato</translation>
     </message>
     <message>
-        <source>%1 runs, but its host %2 is cut off from Proxmox; see that the host reaches the others again</source>
-        <translation>%1 è in funzione, ma il suo host %2 è tagliato fuori da Proxmox; fare in modo che l’host raggiunga di nuovo gli altri</translation>
-    </message>
-    <message>
         <source>an interrupted run was to make VM %1 on %2, and there is one that the token may not see. If it is locked it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there</source>
         <translation>un’esecuzione interrotta doveva creare la VM %1 su %2, e lì ce n’è una che il token non può vedere. Se è bloccata è un residuo: far eseguire lì a un amministratore qm unlock %1 e qm destroy %1</translation>
     </message>
     <message>
         <source>VM %1 is on its way to another host</source>
         <translation>la VM %1 sta migrando su un altro host</translation>
+    </message>
+    <message>
+        <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
+        <translation>%1 è in funzione, ma il suo host %2 è tagliato fuori dagli altri; fare in modo che l’host li raggiunga di nuovo</translation>
     </message>
 </context>
 <context>
@@ -2065,28 +2065,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::FluxCommands</name>
     <message>
-        <source>Have Flux &amp;follow Git now</source>
-        <translation>Fai seguire &amp;Git a Flux ora</translation>
-    </message>
-    <message>
         <source>Brings the selected part, or everything, to what stands in the workloads repository</source>
         <translation>Porta la parte selezionata, o tutto, a ciò che sta nel repository dei carichi</translation>
     </message>
     <message>
-        <source>Have Flux leave &amp;it as it is</source>
-        <translation>&amp;Ferma Flux</translation>
-    </message>
-    <message>
         <source>Flux keeps off the selected part, or off everything, whatever changes</source>
         <translation>Flux non tocca la parte selezionata, o niente, qualunque cosa cambi</translation>
-    </message>
-    <message>
-        <source>Have Flux &amp;go on</source>
-        <translation>Fai continuare Flu&amp;x</translation>
-    </message>
-    <message>
-        <source>Ends a rest of the selected part, or of everything</source>
-        <translation>Pone fine alla pausa della parte selezionata, o di tutto</translation>
     </message>
     <message>
         <source>The castle has no Flux</source>
@@ -2139,6 +2123,22 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 %1</source>
         <translation>Come in Git, per quanto si è potuto confrontare:
 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Flux reconcile</source>
+        <translation>&amp;Flux reconcile</translation>
+    </message>
+    <message>
+        <source>Flux susp&amp;end</source>
+        <translation>Flux susp&amp;end</translation>
+    </message>
+    <message>
+        <source>Flux resu&amp;me</source>
+        <translation>Flux resu&amp;me</translation>
+    </message>
+    <message>
+        <source>Ends the suspension of the selected part, or of everything</source>
+        <translation>Pone fine alla sospensione della parte selezionata, o di tutto</translation>
     </message>
 </context>
 <context>
@@ -2803,6 +2803,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>%1 sends us in a circle; try again later.</source>
         <translation>%1 ci manda in tondo; riprova più tardi.</translation>
     </message>
+    <message>
+        <source>it has no address yet</source>
+        <translation>non ha ancora un indirizzo</translation>
+    </message>
 </context>
 <context>
     <name>castello::IdentityCommands</name>
@@ -2823,12 +2827,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Copia l&apos;&amp;identità</translation>
     </message>
     <message>
-        <source>There is no age identity in %1 yet: connecting to Proxmox VE makes one.</source>
-        <translation>Qui non c&apos;è ancora un&apos;identità age (%1): la crea il collegamento a Proxmox VE.</translation>
-    </message>
-    <message>
         <source>Your age identity is on the clipboard: paste it where it is safe, then copy something else.</source>
         <translation>La tua identità age è negli appunti: incollala in un luogo sicuro, poi copia qualcos&apos;altro.</translation>
+    </message>
+    <message>
+        <source>There is no age identity in %1 yet: connecting to %2 makes one.</source>
+        <translation>Qui non c&apos;è ancora un&apos;identità age (%1): la crea il collegamento a %2.</translation>
     </message>
 </context>
 <context>
@@ -3272,10 +3276,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>VM</translation>
     </message>
     <message>
-        <source>none yet; VMID %1 if free</source>
-        <translation>ancora nessuna; VMID %1 se libero</translation>
-    </message>
-    <message>
         <source>Talos</source>
         <translation>Talos</translation>
     </message>
@@ -3320,61 +3320,9 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>ancora nessuna; “Salva come” ne assegna una</translation>
     </message>
     <message>
-        <source>creates VM %1</source>
-        <translation>crea la VM %1</translation>
-    </message>
-    <message>
-        <source>clones VM %1</source>
-        <translation>clona la VM %1</translation>
-    </message>
-    <message>
-        <source>starts VM %1</source>
-        <translation>avvia la VM %1</translation>
-    </message>
-    <message>
-        <source>stops VM %1</source>
-        <translation>ferma la VM %1</translation>
-    </message>
-    <message>
-        <source>shuts VM %1 down</source>
-        <translation>spegne la VM %1</translation>
-    </message>
-    <message>
-        <source>restarts VM %1</source>
-        <translation>riavvia la VM %1</translation>
-    </message>
-    <message>
-        <source>destroys VM %1</source>
-        <translation>distrugge la VM %1</translation>
-    </message>
-    <message>
-        <source>moves VM %1 to another host</source>
-        <translation>sposta la VM %1 su un altro host</translation>
-    </message>
-    <message>
-        <source>takes a snapshot of VM %1</source>
-        <translation>crea uno snapshot della VM %1</translation>
-    </message>
-    <message>
-        <source>grows a disk of VM %1</source>
-        <translation>ingrandisce un disco della VM %1</translation>
-    </message>
-    <message>
-        <source>backs VM %1 up</source>
-        <translation>fa il backup della VM %1</translation>
-    </message>
-    <message>
-        <source>downloads %1</source>
-        <translation>scarica %1</translation>
-    </message>
-    <message>
         <source>%1, since %2</source>
         <comment>what a provider is at, and a time</comment>
         <translation>%1, dalle %2</translation>
-    </message>
-    <message>
-        <source>Proxmox now</source>
-        <translation>Proxmox ora</translation>
     </message>
     <message>
         <source>Not as drawn</source>
@@ -3396,6 +3344,18 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Flux says</source>
         <translation>Flux dice</translation>
     </message>
+    <message>
+        <source>Provider now</source>
+        <translation>Il provider ora</translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation>ancora nessuna</translation>
+    </message>
+    <message>
+        <source>none yet; %1 %2 if that is free</source>
+        <translation>ancora nessuna; %1 %2 se libero</translation>
+    </message>
 </context>
 <context>
     <name>castello::InspectorForm</name>
@@ -3415,14 +3375,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Host</source>
         <translation>Host</translation>
-    </message>
-    <message>
-        <source>A Proxmox node that machines live on.</source>
-        <translation>Un nodo Proxmox su cui stanno le macchine.</translation>
-    </message>
-    <message>
-        <source>The host’s name in Proxmox. Another name means another host: machines that were made on the old one move.</source>
-        <translation>Il nome dell&apos;host in Proxmox. Un altro nome indica un altro host: le macchine create su quello vecchio vengono spostate.</translation>
     </message>
     <message>
         <source>Provider %1</source>
@@ -3467,6 +3419,14 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Its namespace on the cluster too. Under a new name it is another application, which does not see what the old one stored.</source>
         <translation>Anche il suo namespace sul cluster. Con un nome nuovo è un’altra applicazione, che non vede quello che la vecchia ha salvato.</translation>
     </message>
+    <message>
+        <source>%1 that machines live on.</source>
+        <translation>%1 su cui stanno le macchine.</translation>
+    </message>
+    <message>
+        <source>The host’s name in %1. Another name means another host: machines that were made on the old one move.</source>
+        <translation>Il nome dell&apos;host in %1. Un altro nome indica un altro host: le macchine create su quello vecchio vengono spostate.</translation>
+    </message>
 </context>
 <context>
     <name>castello::InspectorPanel</name>
@@ -3491,10 +3451,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>&amp;Rimuovi</translation>
     </message>
     <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation>Apri &amp;in Proxmox</translation>
-    </message>
-    <message>
         <source>Shows it in the provider&apos;s own web interface, in the browser</source>
         <translation>Lo mostra nell&apos;interfaccia web del provider, nel browser</translation>
     </message>
@@ -3509,10 +3465,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::ItemFinder</name>
     <message>
-        <source>Name, address or VMID</source>
-        <translation>Nome, indirizzo o VMID</translation>
-    </message>
-    <message>
         <source>Item to find</source>
         <translation>Elemento da trovare</translation>
     </message>
@@ -3525,6 +3477,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>%1 of %2</source>
         <comment>hits of a search</comment>
         <translation>%1 di %2</translation>
+    </message>
+    <message>
+        <source>Name, address or %1</source>
+        <translation>Nome, indirizzo o %1</translation>
     </message>
 </context>
 <context>
@@ -3555,6 +3511,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
         <translation>“%1” in %2 è conservato per %3, quindi non è stato inviato a %4, indicato dal castello. Se anche quello è un tuo server, eseguire: castello secret allow %5 https://%4</translation>
+    </message>
+    <message>
+        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
+        <translation>“%1” non è mai stato usato; fare prima un piano, poi sarà conservato per %2</translation>
     </message>
 </context>
 <context>
@@ -4156,14 +4116,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Ri&amp;prendi…</translation>
     </message>
     <message>
-        <source>&amp;Connect to Proxmox VE…</source>
-        <translation>&amp;Collegarsi a Proxmox VE…</translation>
-    </message>
-    <message>
-        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
-        <translation>Porta nel castello gli host di un server Proxmox: certificato, token, diritti, archivi</translation>
-    </message>
-    <message>
         <source>The last rehearsal of this castle did not come to its end. Resume shows what is left to do for the castle as it is drawn now, asks, and does it.</source>
         <translation>L&apos;ultima prova di questo castello non è arrivata alla fine. Riprendi mostra che cosa resta da fare per il castello com&apos;è disegnato ora, chiede conferma e lo fa.</translation>
     </message>
@@ -4311,16 +4263,16 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>%1 non ha un id, quindi le sue macchine non si distinguerebbero da quelle di altri castelli. “castello new FILE --from THIS” ne scrive una copia con un id; oppure provare questo con --provider lab</translation>
     </message>
     <message>
-        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
-        <translation>“%1” non è mai stato usato; fare prima un piano, poi sarà conservato per %2</translation>
-    </message>
-    <message>
         <source>%1 is an example; write the address of your repository into the castle</source>
         <translation>%1 è un esempio; scrivere nel castello l&apos;indirizzo del proprio repository</translation>
     </message>
     <message>
         <source>cancelled</source>
         <translation>annullato</translation>
+    </message>
+    <message>
+        <source>the lab does not play %1, so this castle cannot be rehearsed</source>
+        <translation>il laboratorio non simula %1, quindi questo castello non si può provare</translation>
     </message>
 </context>
 <context>
@@ -4329,11 +4281,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>%1 ×%2</source>
         <comment>a group and how many machines it has</comment>
         <translation>%1 ×%2</translation>
-    </message>
-    <message>
-        <source>Proxmox VE</source>
-        <comment>type of a provider</comment>
-        <translation>Proxmox VE</translation>
     </message>
     <message>
         <source>VIP</source>
@@ -4440,10 +4387,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>&amp;Remove	Del</source>
         <translation>&amp;Rimuovi	Canc</translation>
     </message>
-    <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation>Apri &amp;in Proxmox</translation>
-    </message>
 </context>
 <context>
     <name>castello::OutlineView</name>
@@ -4494,16 +4437,16 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
         <translation>la VM %1 ha lo stesso UUID SMBIOS, come capita con un backup ripristinato; eliminare una delle due</translation>
     </message>
+    <message>
+        <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
+        <translation>ha i tag di una delle nostre macchine e nessun deploy l&apos;ha creata, come in una copia fatta a mano; rimuovendo questi tag, la VM diventa di chi l&apos;ha copiata</translation>
+    </message>
 </context>
 <context>
     <name>castello::Palette</name>
     <message>
         <source>Host</source>
         <translation>Host</translation>
-    </message>
-    <message>
-        <source>A Proxmox server that machines live on.</source>
-        <translation>Un server Proxmox su cui si trovano le macchine.</translation>
     </message>
     <message>
         <source>Control planes</source>
@@ -4524,10 +4467,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Network</source>
         <translation>Rete</translation>
-    </message>
-    <message>
-        <source>Addresses for machines, and the bridge that they are on.</source>
-        <translation>Gli indirizzi delle macchine e il bridge a cui sono collegate.</translation>
     </message>
     <message>
         <source>Longhorn</source>
@@ -4585,6 +4524,14 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Something of your own from an image: a blog, a shop.</source>
         <translation>Qualcosa di tuo da un’immagine: un blog, un negozio.</translation>
     </message>
+    <message>
+        <source>%1 that machines live on.</source>
+        <translation>%1 su cui stanno le macchine.</translation>
+    </message>
+    <message>
+        <source>Addresses for machines, and how they reach the outside.</source>
+        <translation>Gli indirizzi delle macchine, e come raggiungono l&apos;esterno.</translation>
+    </message>
 </context>
 <context>
     <name>castello::PalettePanel</name>
@@ -4593,7 +4540,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Tavolozza</translation>
     </message>
     <message>
-        <source>The text has errors; mend these first.</source>
+        <source>The text has errors; fix them first.</source>
         <translation>Il testo contiene errori; correggerli prima.</translation>
     </message>
 </context>
@@ -4661,17 +4608,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
 </context>
 <context>
-    <name>castello::PassphraseDesk</name>
-    <message>
-        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
-        <translation>il file delle chiavi non esiste; scegliere un altro archivio delle chiavi nelle impostazioni, o creare il file con “castello secret set NAME --keys file:PATH”</translation>
-    </message>
-    <message>
-        <source>no passphrase was given</source>
-        <translation>non è stata inserita alcuna passphrase</translation>
-    </message>
-</context>
-<context>
     <name>castello::PassphraseKeyStore</name>
     <message>
         <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
@@ -4680,6 +4616,17 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>the passphrase file %1</source>
         <translation>il file protetto da passphrase %1</translation>
+    </message>
+</context>
+<context>
+    <name>castello::PassphrasePrompt</name>
+    <message>
+        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
+        <translation>il file delle chiavi non esiste; scegliere un altro archivio delle chiavi nelle impostazioni, o creare il file con “castello secret set NAME --keys file:PATH”</translation>
+    </message>
+    <message>
+        <source>no passphrase was given</source>
+        <translation>non è stata inserita alcuna passphrase</translation>
     </message>
 </context>
 <context>
@@ -4860,10 +4807,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>host</source>
         <translation>host</translation>
-    </message>
-    <message>
-        <source>VMID</source>
-        <translation>VMID</translation>
     </message>
     <message>
         <source>address</source>
@@ -5114,10 +5057,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>La VM %1 su %2 non è leggibile e potrebbe essere di questo castello, quindi resta; verificare che il suo host risponda e ripetere la distruzione</translation>
     </message>
     <message>
-        <source>%1 is at %2 in Proxmox and at %3 in the castle, and does not answer at either; see that it runs, then deploy again</source>
-        <translation>%1 è a %2 in Proxmox e a %3 nel castello, e non risponde a nessuno dei due; controllare che sia in funzione, poi eseguire di nuovo il deploy</translation>
-    </message>
-    <message>
         <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
         <translation>%1 andrebbe ricreato ed è l’unico control plane: il cluster andrebbe perso. Eseguire prima il deploy di un secondo control plane, o distruggere il castello e rifarlo</translation>
     </message>
@@ -5253,8 +5192,20 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>in una sola esecuzione spariscono %1 macchine che possono contenere dati, e Longhorn tiene %2 copie: un volume che le ha tutte lì è perso. Toglierne meno alla volta, e attendere che Longhorn abbia copiato</translation>
     </message>
     <message>
-        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take it out of the Proxmox cluster (pvecm delnode), or its machines out of the castle (absent: true)</source>
-        <translation>la VM %1 su %2 non si è potuta leggere e può essere %3, che verrebbe creata una seconda volta; controllare che il suo host risponda e riprovare. Se l’host è perso per sempre, toglierlo dal cluster Proxmox (pvecm delnode), o togliere le sue macchine dal castello (absent: true)</translation>
+        <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
+        <translation>%1 è a %2 secondo la sua VM e a %3 nel castello, e non risponde a nessuno dei due; controllare che sia in funzione, poi eseguire di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>No changes: the world is as the castle says.</source>
+        <translation>Nessuna modifica: il mondo è come dice il castello.</translation>
+    </message>
+    <message>
+        <source>%1 to create, %2 to change, %3 to destroy</source>
+        <translation>%1 da creare, %2 da cambiare, %3 da distruggere</translation>
+    </message>
+    <message>
+        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
+        <translation>la VM %1 su %2 non si è potuta leggere e può essere %3, che verrebbe creata una seconda volta; controllare che il suo host risponda e riprovare. Se l’host è perso per sempre, togliere le sue macchine dal castello (absent: true)</translation>
     </message>
 </context>
 <context>
@@ -5807,14 +5758,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <source>Does every quick fix, as one step that can be undone</source>
         <translation>Esegue ogni correzione rapida, come un solo passo annullabile</translation>
     </message>
-    <message>
-        <source>Connect to Pro&amp;xmox VE…</source>
-        <translation>Collegarsi a Pro&amp;xmox VE…</translation>
-    </message>
-    <message>
-        <source>Takes hosts, storages and bridges from the server itself</source>
-        <translation>Prende host, archivi e bridge dal server stesso</translation>
-    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5915,12 +5858,16 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Questa macchina non ha ancora una VM; la crea un deploy</translation>
     </message>
     <message>
-        <source>Open in Proxmox</source>
-        <translation>Apri in Proxmox</translation>
-    </message>
-    <message>
         <source>No browser could be opened here. The address is:</source>
         <translation>Qui non è stato possibile aprire un browser. L&apos;indirizzo è:</translation>
+    </message>
+    <message>
+        <source>Castello knows no web interface of this provider</source>
+        <translation>Castello non conosce un&apos;interfaccia web di questo provider</translation>
+    </message>
+    <message>
+        <source>Open &amp;in the browser</source>
+        <translation>Apr&amp;i nel browser</translation>
     </message>
 </context>
 <context>
@@ -6065,6 +6012,93 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
         <translation>Il token non può farlo; “castello provider check” dice quale diritto manca e come darlo.</translation>
     </message>
+    <message>
+        <source>Proxmox node</source>
+        <translation>Nodo Proxmox</translation>
+    </message>
+    <message>
+        <source>VMID</source>
+        <translation>VMID</translation>
+    </message>
+    <message>
+        <source>bridge %1</source>
+        <translation>bridge %1</translation>
+    </message>
+    <message>
+        <source>the Proxmox server of “%1”</source>
+        <translation>il server Proxmox di “%1”</translation>
+    </message>
+    <message>
+        <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
+        <translation>Oppure togliere l’host dal cluster Proxmox (pvecm delnode)</translation>
+    </message>
+    <message>
+        <source>&amp;Connect to Proxmox VE…</source>
+        <translation>&amp;Collegarsi a Proxmox VE…</translation>
+    </message>
+    <message>
+        <source>Connect to Pro&amp;xmox VE…</source>
+        <translation>Collegarsi a Pro&amp;xmox VE…</translation>
+    </message>
+    <message>
+        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
+        <translation>Porta nel castello gli host di un server Proxmox: certificato, token, diritti, archivi</translation>
+    </message>
+    <message>
+        <source>Open &amp;in Proxmox</source>
+        <translation>Apri &amp;in Proxmox</translation>
+    </message>
+</context>
+<context>
+    <name>castello::ProxmoxTask</name>
+    <message>
+        <source>creates VM %1</source>
+        <translation>crea la VM %1</translation>
+    </message>
+    <message>
+        <source>clones VM %1</source>
+        <translation>clona la VM %1</translation>
+    </message>
+    <message>
+        <source>starts VM %1</source>
+        <translation>avvia la VM %1</translation>
+    </message>
+    <message>
+        <source>stops VM %1</source>
+        <translation>ferma la VM %1</translation>
+    </message>
+    <message>
+        <source>shuts VM %1 down</source>
+        <translation>spegne la VM %1</translation>
+    </message>
+    <message>
+        <source>restarts VM %1</source>
+        <translation>riavvia la VM %1</translation>
+    </message>
+    <message>
+        <source>destroys VM %1</source>
+        <translation>distrugge la VM %1</translation>
+    </message>
+    <message>
+        <source>moves VM %1 to another host</source>
+        <translation>sposta la VM %1 su un altro host</translation>
+    </message>
+    <message>
+        <source>takes a snapshot of VM %1</source>
+        <translation>crea uno snapshot della VM %1</translation>
+    </message>
+    <message>
+        <source>grows a disk of VM %1</source>
+        <translation>ingrandisce un disco della VM %1</translation>
+    </message>
+    <message>
+        <source>backs VM %1 up</source>
+        <translation>fa il backup della VM %1</translation>
+    </message>
+    <message>
+        <source>downloads %1</source>
+        <translation>scarica %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::QuickFix</name>
@@ -6107,10 +6141,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>etcd ha la sua maggioranza, quindi non c’è nulla da recuperare e non è stato fatto nulla. “castello deploy” toglie i membri morti e crea le macchine che mancano</translation>
     </message>
     <message>
-        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM in Proxmox and run this again; nothing was done</source>
-        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggere la sua VM in Proxmox ed eseguire di nuovo questo comando; non è stato fatto nulla</translation>
-    </message>
-    <message>
         <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
         <translation>%1 possono avere ancora i dati di etcd e sono la maggioranza: dare loro qualche minuto per ritrovarsi. Se non ci riusciranno mai, indicare con --from lo snapshot che deve prenderne il posto; non è stato fatto nulla</translation>
     </message>
@@ -6121,10 +6151,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>%1 to come back without its data of etcd</source>
         <translation>in attesa che %1 ritorni senza i suoi dati di etcd</translation>
-    </message>
-    <message>
-        <source>%1 did not come back after its data of etcd was wiped; look at its console in Proxmox, then run this again</source>
-        <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guardare la sua console in Proxmox, poi eseguire di nuovo questo comando</translation>
     </message>
     <message>
         <source>%1 to take the snapshot</source>
@@ -6151,10 +6177,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>i segreti del castello %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con le sue macchine</translation>
     </message>
     <message>
-        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM in Proxmox. Then run this again</source>
-        <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendere che risponda, o avviarla; se non risponderà mai, distruggere la sua VM in Proxmox. Poi eseguire di nuovo questo comando</translation>
-    </message>
-    <message>
         <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
         <translation>non c’è alcun control plane su cui recuperare etcd; “castello deploy” crea le macchine. Poi eseguire di nuovo questo comando</translation>
     </message>
@@ -6165,6 +6187,18 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>what %1 has is kept in %2</source>
         <translation>ciò che %1 contiene è salvato in %2</translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
+        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggere la sua VM ed eseguire di nuovo questo comando; non è stato fatto nulla</translation>
+    </message>
+    <message>
+        <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
+        <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guardare la sua console, poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
+        <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendere che risponda, o avviarla; se non risponderà mai, distruggere la sua VM. Poi eseguire di nuovo questo comando</translation>
     </message>
 </context>
 <context>
@@ -6671,10 +6705,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Un&apos;esecuzione è in corso</translation>
     </message>
     <message>
-        <source>Castello is at work. What shall happen to the run?</source>
-        <translation>Castello è al lavoro. Che cosa fare dell&apos;esecuzione?</translation>
-    </message>
-    <message>
         <source>A run that is stopped leaves everything as it is then. The next start offers to resume it.</source>
         <translation>Un&apos;esecuzione interrotta lascia tutto com&apos;è in quel momento. Al prossimo avvio verrà proposto di riprenderla.</translation>
     </message>
@@ -6738,6 +6768,10 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <source>Go &amp;on with the run</source>
         <translation>Pr&amp;osegui l&apos;esecuzione</translation>
     </message>
+    <message>
+        <source>Castello is at work. What do you want to do?</source>
+        <translation>Castello è al lavoro. Che cosa fare?</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunController</name>
@@ -6746,21 +6780,21 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Questo castello è un esempio o non è mai stato salvato. Salvarlo come castello proprio: così avrà una sua identità.</translation>
     </message>
     <message numerus="yes">
-        <source>The castle has %n error(s); mend them first, see Problems.</source>
-        <translation>
-            <numerusform>Il castello ha %n errore; prima correggerlo, vedere Problemi.</numerusform>
-            <numerusform>Il castello ha %n errori; prima correggerli, vedere Problemi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The castle has no provider yet: connect to Proxmox VE, in the Castle menu.</source>
-        <translation>Il castello non ha ancora un provider: collegarsi a Proxmox VE, nel menu Castello.</translation>
-    </message>
-    <message numerus="yes">
         <source>%n thing(s) stand in the way of this castle; nothing was done. See Problems.</source>
         <translation>
             <numerusform>%n cosa ostacola questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
             <numerusform>%n cose ostacolano questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
+        <translation>Il castello non ha ancora un provider: collegarsi a %1, nel menu Castello.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n error(s); fix them first, see Problems.</source>
+        <translation>
+            <numerusform>Il castello ha %n errore; prima correggerlo, vedere Problemi.</numerusform>
+            <numerusform>Il castello ha %n errori; prima correggerli, vedere Problemi.</numerusform>
         </translation>
     </message>
 </context>
@@ -7030,10 +7064,6 @@ Dopo: %2</translation>
 <context>
     <name>castello::RunReport</name>
     <message>
-        <source>%1 is gone: no VM, disk, cloud-init volume or pool member of it is left.</source>
-        <translation>%1 non c&apos;è più: non ne resta nessuna VM, nessun disco, volume cloud-init o membro del pool.</translation>
-    </message>
-    <message>
         <source>The drawing and the images stay: Deploy makes it rise again.</source>
         <translation>Il disegno e le immagini restano: Deploy lo fa risorgere.</translation>
     </message>
@@ -7153,6 +7183,10 @@ Dopo: %2</translation>
         <source>Most likely: %1 %2</source>
         <comment>cause, remedy</comment>
         <translation>Molto probabilmente: %1 %2</translation>
+    </message>
+    <message>
+        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
+        <translation>%1 non c&apos;è più: non ne resta nessuna VM, nessun disco né altra risorsa.</translation>
     </message>
 </context>
 <context>
@@ -7744,10 +7778,6 @@ Dopo: %2</translation>
         <translation>Cambiare la configurazione di %1</translation>
     </message>
     <message>
-        <source>Let pods run on %1 again</source>
-        <translation>Riammettere i pod su %1</translation>
-    </message>
-    <message>
         <source>Shut down %1</source>
         <translation>Spegnere %1</translation>
     </message>
@@ -7778,6 +7808,18 @@ Dopo: %2</translation>
     <message>
         <source>Take a snapshot of etcd on %1</source>
         <translation>Salvare uno snapshot di etcd di %1</translation>
+    </message>
+    <message>
+        <source>Create the %1</source>
+        <translation>Creare: %1</translation>
+    </message>
+    <message>
+        <source>Uncordon %1</source>
+        <translation>Uncordon di %1</translation>
+    </message>
+    <message>
+        <source>Delete the %1</source>
+        <translation>Eliminare: %1</translation>
     </message>
 </context>
 <context>
@@ -8124,10 +8166,6 @@ Dopo: %2</translation>
         <translation>%1, porta %2, non ha risposto in tempo; controllare l&apos;indirizzo e che non ci sia un firewall in mezzo.</translation>
     </message>
     <message>
-        <source>%1, port %2, does not speak HTTPS; Proxmox&apos;s interface is usually at port 8006.</source>
-        <translation>%1, porta %2, non parla HTTPS; l&apos;interfaccia di Proxmox di solito è alla porta 8006.</translation>
-    </message>
-    <message>
         <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
         <translation>%1, porta %2, non è raggiungibile; controllare l&apos;indirizzo e che il server sia acceso.</translation>
     </message>
@@ -8138,6 +8176,10 @@ Dopo: %2</translation>
     <message>
         <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
         <translation>%1 appartiene a questo cluster, ma il suo certificato (impronta %2) è intestato a un altro nome o indirizzo. Il cluster lo rinnova poco dopo aver preso una nuova configurazione; se resta così, controlla che l’indirizzo sia quello giusto.</translation>
+    </message>
+    <message>
+        <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
+        <translation>%1, porta %2, non parla HTTPS; di solito la porta è %3.</translation>
     </message>
 </context>
 <context>
@@ -8288,10 +8330,6 @@ Dopo: %2</translation>
         <translation>etcd funziona finché funziona più della metà dei suoi membri: devono restare vivi %1 su %2.</translation>
     </message>
     <message>
-        <source>“%1” has no host to live on; name one, for example [home/pve]</source>
-        <translation>“%1” non ha un host su cui vivere; indicarne uno, per esempio [home/pve]</translation>
-    </message>
-    <message>
         <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
         <translation>Questo non è l&apos;indirizzo di un server Proxmox; scriverlo come https://192.168.1.10:8006</translation>
     </message>
@@ -8343,10 +8381,6 @@ Dopo: %2</translation>
             <numerusform>Solo %n macchina ha un disco dati per Longhorn, quindi i volumi restano degradati</numerusform>
             <numerusform>Solo %n macchine hanno un disco dati per Longhorn, quindi i volumi restano degradati</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The castle “%1” has no id, so it can only be rehearsed; save a copy of your own with castello new --from</source>
-        <translation>Il castello “%1” non ha un id, quindi si può solo provare nel lab; salvarne una copia propria con castello new --from</translation>
     </message>
     <message>
         <source>“%1” is no known version; write it like %2</source>
@@ -8800,10 +8834,6 @@ Dopo: %2</translation>
         <translation>un server Git</translation>
     </message>
     <message>
-        <source>the Proxmox server of “%1”</source>
-        <translation>il server Proxmox di “%1”</translation>
-    </message>
-    <message>
         <source>the mirror of %1</source>
         <translation>il mirror di %1</translation>
     </message>
@@ -8834,6 +8864,10 @@ Dopo: %2</translation>
     <message>
         <source>Take other addresses in “%1”, or correct “%2”.</source>
         <translation>Usare altri indirizzi in “%1”, o correggere “%2”.</translation>
+    </message>
+    <message>
+        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
+        <translation>“%1” non ha un host su cui vivere; indicarne uno, per esempio [home/%2]</translation>
     </message>
 </context>
 <context>
@@ -8997,6 +9031,22 @@ Dopo: %2</translation>
     <message>
         <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
         <translation>L’HA manager di Proxmox lascia la VM %1 com’è, qualunque cosa gli si chieda. Controllare in Datacenter, HA che sia attivo e armato, poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>the secrets for %1 are not there; deploy again</source>
+        <translation>i segreti per %1 non ci sono; ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
+        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla e rifare il piano</translation>
+    </message>
+    <message>
+        <source>%1 is nothing that Proxmox VE does</source>
+        <translation>%1 non è qualcosa che Proxmox VE fa</translation>
+    </message>
+    <message>
+        <source>VM %1 is gone; plan again</source>
+        <translation>la VM %1 non c&apos;è più; rifare il piano</translation>
     </message>
 </context>
 <context>
@@ -9449,10 +9499,6 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Preme
         <translation>rimasto: %1</translation>
     </message>
     <message>
-        <source>Done: no VM, disk, cloud-init volume or pool member of %1 is left. Images stay for the next time.</source>
-        <translation>Fatto: di %1 non resta nessuna VM, nessun disco, volume cloud-init o membro del pool. Le immagini restano per la prossima volta.</translation>
-    </message>
-    <message>
         <source>nothing was typed; nothing was stored</source>
         <translation>non è stato scritto nulla; non è stato salvato nulla</translation>
     </message>
@@ -9467,10 +9513,6 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Preme
     <message>
         <source>the two passphrases differ; nothing was stored</source>
         <translation>le due passphrase sono diverse; non è stato salvato nulla</translation>
-    </message>
-    <message>
-        <source>No changes: the world is as the castle says.</source>
-        <translation>Nessuna modifica: il mondo è come dice il castello.</translation>
     </message>
     <message>
         <source>Nothing to destroy.</source>
@@ -9577,10 +9619,6 @@ Uso: castello [FILE] apre la finestra, castello COMANDO funziona senza:
     <message>
         <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
         <translation>“%1” è un file, ma non ha il nome di un castello; i castelli finiscono in .castle.yaml</translation>
-    </message>
-    <message>
-        <source>%1 to create, %2 to change, %3 to destroy</source>
-        <translation>%1 da creare, %2 da cambiare, %3 da distruggere</translation>
     </message>
     <message>
         <source>list the Talos images that lie on the castle&apos;s storages</source>
@@ -10066,6 +10104,10 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
         <translation>%1 non risponde e può avere vecchi dati di etcd: non deve tornare con quelli. Avviare il suo host senza rete, e distruggere lì la sua VM.</translation>
+    </message>
+    <message>
+        <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
+        <translation>Fatto: di %1 non resta nessuna VM, nessun disco né altra risorsa. Le immagini restano per la prossima volta.</translation>
     </message>
 </context>
 </TS>

@@ -4,7 +4,9 @@
 
 #include "app/cli/secretinput.h"
 #include "backends/engine/keystores.h"
-#include "backends/engine/opensite.h"
+#include "backends/engine/observer.h"
+#include "backends/opening/lab/rehearsal.h"
+#include "backends/opening/opensite.h"
 #include "model/validate/obstacles.h"
 
 #include <QCoreApplication>
@@ -42,29 +44,23 @@ Result<std::shared_ptr<KeyStore>> openKeyStore(const Arguments &arguments)
     return castello::openKeyStore(arguments.keys, readPassphrase);
 }
 
-Async<std::shared_ptr<Site>> openSite(
-    Arguments arguments, OpenedCastle opened, std::stop_token stop)
+Async<SitePointer> openSite(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
     if (arguments.isLab()) {
-        CASTELLO_CO_TRY(site, openRehearsal(opened.castle, arguments.speed, stop));
-        co_return site;
+        co_return co_await openRehearsal(opened.castle, arguments.speed, stop);
     }
     const auto keys = openKeyStore(arguments);
     if (!keys) {
         co_return std::unexpected(keys.error());
     }
-    CASTELLO_CO_TRY(site,
-        openRealSite(
-            opened.castle, opened.document.fileName(), *keys, ProxmoxLogins(askCode), stop));
-    co_return site;
+    co_return co_await openRealSite(
+        opened.castle, opened.document.fileName(), *keys, ProviderLogins(askCode), stop);
 }
 
-Async<std::shared_ptr<Site>> openFiles(
-    Arguments arguments, OpenedCastle opened, std::stop_token stop)
+Async<SitePointer> openFiles(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
-    if (arguments.isLab()) {
-        CASTELLO_CO_TRY(site, openSite(arguments, opened, stop));
-        co_return site;
+    if (arguments.isLab() || hasAssignedAddresses(opened.castle)) {
+        co_return co_await openSite(arguments, opened, stop);
     }
     const auto keys = openKeyStore(arguments);
     if (!keys) {

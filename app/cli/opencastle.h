@@ -30,11 +30,11 @@ struct OpenedCastle
 [[nodiscard]] Result<std::shared_ptr<KeyStore>> openKeyStore(const Arguments &arguments);
 
 /// Where the castle lives: the lab (started when it does not run) or its own providers.
-[[nodiscard]] Async<std::shared_ptr<Site>> openSite(
+[[nodiscard]] Async<SitePointer> openSite(
     Arguments arguments, OpenedCastle opened, std::stop_token stop);
 
 /// The same for what needs no provider: a castle's own are not contacted.
-[[nodiscard]] Async<std::shared_ptr<Site>> openFiles(
+[[nodiscard]] Async<SitePointer> openFiles(
     Arguments arguments, OpenedCastle opened, std::stop_token stop);
 
 } // namespace castello::cli

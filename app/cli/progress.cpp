@@ -12,27 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString stateWord(StepState state)
-{
-    switch (state) {
-    case StepState::Waiting:
-        return u"waiting"_s;
-    case StepState::Running:
-        return u"running"_s;
-    case StepState::Succeeded:
-        return u"succeeded"_s;
-    case StepState::Failed:
-        return u"failed"_s;
-    case StepState::Cancelled:
-        return u"cancelled"_s;
-    case StepState::Blocked:
-        return u"blocked"_s;
-    case StepState::Skipped:
-        return u"skipped"_s;
-    }
-    return {};
-}
-
 QString mark(StepState state)
 {
     switch (state) {
@@ -68,7 +47,7 @@ void Progress::handle(const RunEvent &event)
 {
     if (m_console->isJson()) {
         QJsonObject object {{u"step"_s, event.step},
-            {u"state"_s, stateWord(event.state)},
+            {u"state"_s, nameOf(event.state)},
             {u"message"_s, event.message},
             {u"elapsedMs"_s, qint64(event.elapsed.count())}};
         if (!event.log.isEmpty()) {

@@ -4,6 +4,7 @@
 
 #include "app/cli/progress.h"
 #include "app/cli/showplan.h"
+#include "backends/engine/site.h"
 #include "backends/engine/verify.h"
 #include "model/plan/diagnosis.h"
 #include "model/plan/planjson.h"
@@ -77,8 +78,7 @@ int reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &c
     return 1;
 }
 
-Async<int> verify(
-    std::shared_ptr<Site> site, Plan done, const Console *console, std::stop_token stop)
+Async<int> verify(SitePointer site, Plan done, const Console *console, std::stop_token stop)
 {
     CASTELLO_CO_TRY(found, verifyRun(site, done, stop));
     for (const QString &leftover : found.leftovers) {
@@ -95,7 +95,7 @@ Async<int> verify(
                        "prints what kubectl needs.")
                   .arg(found.now.plan.machines.size())
                   .arg(site->isLab ? u" --provider lab"_s : QString())
-            : Text::tr("Done: no VM, disk, cloud-init volume or pool member of %1 is left. Images "
+            : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "
                        "stay for the next time.")
                   .arg(site->castle.name));
     co_return 0;
@@ -103,7 +103,7 @@ Async<int> verify(
 
 } // namespace
 
-Async<int> runSite(std::shared_ptr<Site> site,
+Async<int> runSite(SitePointer site,
     Plan::Purpose purpose,
     Consent given,
     const Console *console,
@@ -124,7 +124,7 @@ Async<int> runSite(std::shared_ptr<Site> site,
     }
     Progress progress(console, planned.plan);
     const RunEventSink sink = [&progress](const RunEvent &event) { progress.handle(event); };
-    CASTELLO_CO_TRY(outcome, carryOut(site, *journal, planned.plan, sink, stop));
+    CASTELLO_CO_TRY(outcome, carryOut(planned.cluster, *journal, planned.plan, sink, stop));
     reportWarnings(outcome, planned.plan, *console);
     if (!outcome.isComplete()) {
         co_return reportFailures(outcome, planned.plan, *console);

@@ -16,7 +16,7 @@ struct Consent
 
 /// Plan, ask, run, verify; the heart of deploy, destroy and rehearse. Returns the exit code.
 /// Errors: also Conflict when more would have to be done than was agreed to.
-[[nodiscard]] Async<int> runSite(std::shared_ptr<Site> site,
+[[nodiscard]] Async<int> runSite(SitePointer site,
     Plan::Purpose purpose,
     Consent consent,
     const Console *console,

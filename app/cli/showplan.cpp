@@ -106,18 +106,6 @@ void showFlux(const Console &console, const QList<Step> &steps)
 
 } // namespace
 
-QString summaryText(const Plan &plan)
-{
-    const PlanSummary sum = plan.summary();
-    if (plan.isEmpty()) {
-        return Text::tr("No changes: the world is as the castle says.");
-    }
-    return Text::tr("%1 to create, %2 to change, %3 to destroy")
-        .arg(sum.create)
-        .arg(sum.change)
-        .arg(sum.destroy);
-}
-
 void showPlan(const Console &console, const Plan &plan)
 {
     console.print(plan.purpose == Plan::Purpose::Destroy && plan.isEmpty()

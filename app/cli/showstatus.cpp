@@ -4,6 +4,8 @@
 
 #include "backends/engine/castleage.h"
 #include "backends/engine/lease.h"
+#include "backends/engine/site.h"
+#include "model/plan/planjson.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -32,14 +34,20 @@ struct Row
     bool isWanted = true;
 };
 
-QList<Row> rowsOf(const Site &site, const ObservedWorld &world, const Ownership &ownership)
+QList<Row> rowsOf(const Cluster &cluster, const Ownership &ownership)
 {
+    const ObservedWorld &world = cluster.world;
     QList<Row> rows;
     QMap<MachineId, ObservedVm> ours = ownership.ours;
     ours.insert(ownership.unfinished);
-    for (const Machine &machine : site.machines) {
-        Row row {
-            machine.name, machine.address().toString(), {}, world.machines.value(machine.id), true};
+    for (const Machine &machine : cluster.machines) {
+        const auto address
+            = machine.interfaces.isEmpty() ? cluster.addressOf(machine.id) : machine.address();
+        Row row {machine.name,
+            address ? address->toString() : QString(),
+            {},
+            world.machines.value(machine.id),
+            true};
         if (ours.contains(machine.id)) {
             row.vm = ours.take(machine.id);
         } else if (const auto hidden = std::ranges::find_if(world.vms,
@@ -52,9 +60,8 @@ QList<Row> rowsOf(const Site &site, const ObservedWorld &world, const Ownership 
         rows.append(row);
     }
     for (auto it = ours.cbegin(); it != ours.cend(); ++it) {
-        const auto address = addressInIpConfig(it->ipConfig);
         rows.append({it->name,
-            address ? address->toString() : QString(),
+            it->address ? it->address->toString() : QString(),
             *it,
             world.machines.value(it.key()),
             false});
@@ -125,7 +132,7 @@ QString lineOf(const Row &row)
     }
     return u"%1 %2 %3 %4 %5"_s.arg(row.name, -16)
         .arg(row.address, -16)
-        .arg(row.vm ? u"%1 %2"_s.arg(row.vm->host.toString()).arg(row.vm->vmid) : QString(), -16)
+        .arg(row.vm ? u"%1 %2"_s.arg(row.vm->host.toString(), row.vm->id) : QString(), -16)
         .arg(wordsOf(stateOf(row)).shown, -22)
         .arg(remarks.join(u", "_s))
         .trimmed();
@@ -143,7 +150,7 @@ QJsonObject toJson(const Row &row)
         {u"state"_s, wordsOf(stateOf(row)).name}};
     if (row.vm) {
         object[u"host"_s] = row.vm->host.toString();
-        object[u"vmid"_s] = row.vm->vmid;
+        object[u"vmid"_s] = idToJson(row.vm->id);
         object[u"running"_s] = row.vm->isRunning;
     }
     return object;
@@ -166,12 +173,14 @@ QJsonArray showFluxParts(const Console &console, const QList<ObservedKustomizati
     return shown;
 }
 
-void showStatus(const Console &console, const Site &site, const ObservedWorld &world)
+void showStatus(const Console &console, const Cluster &cluster)
 {
-    const Ownership ownership = classifyOwnership(site.castleId, site.castle.name, world.vms);
+    const Site &site = *cluster.site;
+    const ObservedWorld &world = cluster.world;
+    const Ownership &ownership = cluster.ownership;
     QJsonArray machines;
     int ready = 0;
-    const QList<Row> rows = rowsOf(site, world, ownership);
+    const QList<Row> rows = rowsOf(cluster, ownership);
     for (const Row &row : rows) {
         ready += row.isWanted && row.machine.isReady ? 1 : 0;
         machines.append(toJson(row));
@@ -181,13 +190,13 @@ void showStatus(const Console &console, const Site &site, const ObservedWorld &w
                 site.isLab ? Text::tr("the lab (simulated)")
                            : site.castle.providers.keys().join(u", "_s))
             .arg(ready)
-            .arg(site.machines.size()));
+            .arg(cluster.machines.size()));
     for (const Row &row : rows) {
         console.print(u"  "_s + lineOf(row));
     }
     const QJsonArray flux = showFluxParts(
         console, world.gitOps ? world.gitOps->kustomizations : QList<ObservedKustomization>());
-    if (const auto other = othersLease(site, world.vms)) {
+    if (const auto other = othersLease(cluster, world.vms)) {
         console.print(u"  "_s + describe(*other));
     }
     const auto end = endOfLife(site, ownership);
@@ -198,9 +207,8 @@ void showStatus(const Console &console, const Site &site, const ObservedWorld &w
     QJsonArray disputed;
     for (const DisputedVm &vm : ownership.disputed) {
         console.print(Text::tr("  not touched: VM %1 (%2) on %3: %4")
-                .arg(vm.vm.vmid)
-                .arg(vm.vm.name, vm.vm.host.toString(), vm.reason));
-        disputed.append(QJsonObject {{u"vmid"_s, vm.vm.vmid}, {u"reason"_s, vm.reason}});
+                .arg(vm.vm.id, vm.vm.name, vm.vm.host.toString(), vm.reason));
+        disputed.append(QJsonObject {{u"vmid"_s, idToJson(vm.vm.id)}, {u"reason"_s, vm.reason}});
     }
     console.printJson({{u"castle"_s, site.castle.name},
         {u"lab"_s, site.isLab},

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/cli/console.h"
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 
 #include <QJsonArray>
 
@@ -11,7 +11,7 @@ namespace castello::cli {
 
 /// One line a machine: those that the castle asks for, then ours that it does not, then what is in
 /// dispute.
-void showStatus(const Console &console, const Site &site, const ObservedWorld &world);
+void showStatus(const Console &console, const Cluster &cluster);
 
 /// What Flux has brought about, a line each; returns the same for --json.
 QJsonArray showFluxParts(const Console &console, const QList<ObservedKustomization> &parts);

@@ -11,7 +11,7 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 Async<FolderFindings> writeFiles(
-    std::shared_ptr<Site> site, QString folder, const Console *console, std::stop_token stop)
+    SitePointer site, QString folder, const Console *console, std::stop_token stop)
 {
     CASTELLO_CO_TRY(findings, writeRepositories(site, folder, stop));
     console->print(QCoreApplication::translate(

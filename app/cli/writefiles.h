@@ -11,6 +11,6 @@ namespace castello::cli {
 /// Writes every file that follows from the castle below a folder, and tells where they are and
 /// what was found there; returns that. Errors: those of writeRepositories.
 [[nodiscard]] Async<FolderFindings> writeFiles(
-    std::shared_ptr<Site> site, QString folder, const Console *console, std::stop_token stop);
+    SitePointer site, QString folder, const Console *console, std::stop_token stop);
 
 } // namespace castello::cli

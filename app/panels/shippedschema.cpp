@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/shippedschema.h"
 
+#include "model/providers/providerkind.h"
+
 #include <QFile>
 #include <QLocale>
 
@@ -19,6 +21,15 @@ const CastleSchema &shippedSchema()
         return CastleSchema::parse(file.readAll(), language).value_or(CastleSchema());
     }();
     return schema;
+}
+
+CastleSchema shippedSchema(const Castle &castle)
+{
+    QMap<QString, QString> types;
+    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+        types.insert(key, kindOf(provider).type);
+    }
+    return shippedSchema().withProviderTypes(types);
 }
 
 } // namespace castello

@@ -24,18 +24,19 @@ struct Question
 
 } // namespace
 
-struct CodeDesk::Queue
+struct CodePrompt::Queue
 {
-    CodeDesk *desk;
+    CodePrompt *prompt;
     QList<Question *> questions; ///< the first one is before the person
 
     void show() const
     {
         if (!questions.isEmpty()) {
             const Question *first = questions.first();
-            EngineThread::tell(desk, [desk = desk, user = first->user, server = first->server] {
-                Q_EMIT desk->asked(user, server);
-            });
+            EngineThread::tell(
+                prompt, [prompt = prompt, user = first->user, server = first->server] {
+                    Q_EMIT prompt->asked(user, server);
+                });
         }
     }
     void leave(Question *question)
@@ -43,7 +44,7 @@ struct CodeDesk::Queue
         const bool wasShown = questions.first() == question;
         questions.removeOne(question);
         if (wasShown) {
-            EngineThread::tell(desk, [desk = desk] { Q_EMIT desk->withdrawn(); });
+            EngineThread::tell(prompt, [prompt = prompt] { Q_EMIT prompt->withdrawn(); });
             show();
         }
     }
@@ -72,13 +73,13 @@ struct CodeDesk::Queue
     }
 };
 
-CodeDesk::CodeDesk(EngineThread *engine, QObject *parent)
+CodePrompt::CodePrompt(EngineThread *engine, QObject *parent)
     : QObject(parent)
     , m_engine(engine)
     , m_queue(std::make_shared<Queue>(this))
 { }
 
-AskCode CodeDesk::asker()
+AskCode CodePrompt::asker()
 {
     return
         [queue = m_queue](const QString &user, const QString &server, const std::stop_token &stop) {
@@ -86,7 +87,7 @@ AskCode CodeDesk::asker()
         };
 }
 
-void CodeDesk::answer(const std::optional<Secret> &code)
+void CodePrompt::answer(const std::optional<Secret> &code)
 {
     m_engine->post([queue = m_queue, code] {
         if (!queue->questions.isEmpty()) {

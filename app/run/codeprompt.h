@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/run/enginethread.h"
-#include "backends/providers/proxmox/api/proxmoxlogins.h"
+#include "backends/providers/providerlogins.h"
 
 #include <QObject>
 
@@ -11,14 +11,14 @@ namespace castello {
 
 /// Where the engine's thread asks a person for the code of a second factor. One question at a time;
 /// one that nobody waits for any more is withdrawn.
-class CodeDesk : public QObject
+class CodePrompt : public QObject
 {
     Q_OBJECT
 public:
     /// `engine` must outlive every answer that is given.
-    explicit CodeDesk(EngineThread *engine, QObject *parent = nullptr);
+    explicit CodePrompt(EngineThread *engine, QObject *parent = nullptr);
 
-    /// For logins; called over there. The desk must outlive whoever asks. Errors: Cancelled.
+    /// For logins; called over there. The prompt must outlive whoever asks. Errors: Cancelled.
     [[nodiscard]] AskCode asker();
     /// Called here; nothing = the person does not want to. Without a question it does nothing.
     void answer(const std::optional<Secret> &code);

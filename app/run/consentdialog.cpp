@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/consentdialog.h"
 
-#include "app/cli/showplan.h"
 #include "app/widgets/duration.h"
 #include "model/plan/plantime.h"
+#include "model/providers/providerkind.h"
 #include "qml/theme/theme.h"
 
 #include <QCoreApplication>
@@ -67,7 +67,7 @@ void ConsentDialog::addHead(const QString &where, double clockFactor)
 {
     const QString name = m_plan.castleName;
     setWindowTitle(isDestroy() ? tr("Destroy %1?").arg(name) : tr("Deploy %1?").arg(name));
-    addLabel(m_column, cli::summaryText(m_plan), u"title"_s)->setObjectName(u"consentSum"_s);
+    addLabel(m_column, summaryText(m_plan), u"title"_s)->setObjectName(u"consentSum"_s);
     const QString time = expectedText(remainingTime(m_plan), clockFactor);
     addLabel(m_column,
         isDestroy() ? tr("In %1. It takes about %2.").arg(where, time)
@@ -165,7 +165,7 @@ QString placeText(const Castle &castle, Place place)
     }
     QStringList texts;
     for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
-        texts.append(u"%1 (%2)"_s.arg(key, provider.url));
+        texts.append(u"%1 (%2)"_s.arg(key, serverOf(provider)));
     }
     return texts.join(u", "_s);
 }

@@ -8,10 +8,12 @@
 #include "backends/engine/castleage.h"
 #include "backends/engine/folders.h"
 #include "backends/engine/observer.h"
-#include "backends/engine/opensite.h"
+#include "backends/engine/site.h"
 #include "backends/lab/client/labprocess.h"
-#include "backends/providers/proxmox/hostcapacities.h"
-#include "model/plan/drift.h"
+#include "backends/opening/lab/rehearsal.h"
+#include "backends/opening/opensite.h"
+#include "model/plan/providerplanner.h"
+#include "model/providers/providerkind.h"
 
 #include <QCoreApplication>
 
@@ -32,7 +34,7 @@ struct Text
 
 enum class Pace { AsItIs, AsAsked };
 
-Async<std::shared_ptr<Site>> openJobSite(JobSite job, Pace pace, std::stop_token stop)
+Async<SitePointer> openJobSite(JobSite job, Pace pace, std::stop_token stop)
 {
     if (job.place == Place::Lab) {
         const bool isAsked = pace == Pace::AsAsked;
@@ -82,15 +84,16 @@ Async<bool> watchLab(JobSite job, std::stop_source run, std::stop_token calledOf
 }
 
 /// In what each machine's VM differs. Its config is compared by plans only, which show it.
-QMap<MachineId, QList<AttributeChange>> driftIn(const Site &site)
+QMap<MachineId, QList<AttributeChange>> driftIn(const Cluster &cluster)
 {
     QMap<MachineId, QList<AttributeChange>> drift;
-    for (const Machine &machine : site.machines) {
-        const auto vm = site.observedVms.constFind(machine.id);
-        if (vm == site.observedVms.cend()) {
+    for (const Machine &machine : cluster.machines) {
+        const auto vm = cluster.vms.constFind(machine.id);
+        if (vm == cluster.vms.cend()) {
             continue;
         }
-        const QList<AttributeChange> changes = driftOf(machine, *vm);
+        const QList<AttributeChange> changes
+            = kindAt(cluster.castle, vm->host).planner.driftOf(machine, *vm);
         if (!changes.isEmpty()) {
             drift.insert(machine.id, changes);
         }
@@ -98,15 +101,14 @@ QMap<MachineId, QList<AttributeChange>> driftIn(const Site &site)
     return drift;
 }
 
-/// Precondition: the world was observed through this site.
-WorldView viewOf(const Site &site, const ObservedWorld &world)
+WorldView viewOf(const Cluster &cluster)
 {
-    const Ownership ownership = classifyOwnership(site.castleId, site.castle.name, world.vms);
-    return {world,
+    const Site &site = *cluster.site;
+    const Ownership &ownership = cluster.ownership;
+    return {cluster.world,
         ownership,
-        capacitiesOf(site),
         QDateTime::currentDateTimeUtc(),
-        driftIn(site),
+        driftIn(cluster),
         bornAt(site, ownership),
         site.speed};
 }
@@ -125,7 +127,7 @@ struct WatchedRun
 
 /// Carries the plan out; stops when the lab dies, for nothing would answer any more.
 Async<WatchedRun> carryOutWatched(JobSite job,
-    std::shared_ptr<Site> site,
+    ClusterPointer cluster,
     std::shared_ptr<Journal> journal,
     Plan plan,
     RunEventSink sink,
@@ -136,7 +138,7 @@ Async<WatchedRun> carryOutWatched(JobSite job,
     std::stop_source callOff;
     const std::stop_callback passOn(stop, [&runStop] { runStop.request_stop(); });
     auto watch = watchLab(job, runStop, callOff.get_token());
-    auto outcome = co_await carryOut(site, journal, plan, sink, runStop.get_token(), hold);
+    auto outcome = co_await carryOut(cluster, journal, plan, sink, runStop.get_token(), hold);
     callOff.request_stop();
     bool isLabGone = (co_await std::move(watch)).value_or(false);
     if (!outcome) {
@@ -171,8 +173,8 @@ Async<std::optional<WorldView>> lookAround(
         }
         before.reset();
     }
-    CASTELLO_CO_TRY(world, observeAgain(site, known, stop));
-    WorldView view = viewOf(*site, world);
+    CASTELLO_CO_TRY(cluster, observe(site, known, stop));
+    WorldView view = viewOf(*cluster);
     view.readAt = before ? before->readAt : view.readAt;
     if (before && isSameWorld(*before, view)) {
         view.bornAt = before->bornAt; // of a rehearsal it is computed, and rounded
@@ -184,7 +186,7 @@ Async<PlanResult> planJob(JobSite job, Plan::Purpose purpose, std::stop_token st
 {
     CASTELLO_CO_TRY(site, openJobSite(job, Pace::AsAsked, stop));
     CASTELLO_CO_TRY(planned, planAndCheck(site, purpose, stop));
-    co_return PlanResult {planned.plan, viewOf(*site, planned.world), planned.findings};
+    co_return PlanResult {planned.plan, viewOf(*planned.cluster), planned.findings};
 }
 
 Async<RunResult> runJob(JobSite job,
@@ -201,7 +203,7 @@ Async<RunResult> runJob(JobSite job,
     CASTELLO_CO_TRY(again, makePlan(site, plan.purpose, stop));
     RunResult result;
     if (!staysWithin(again.plan, plan)) {
-        result.now = PlanResult {again.plan, viewOf(*site, again.world)};
+        result.now = PlanResult {again.plan, viewOf(*again.cluster)};
         co_return result;
     }
     const auto batch = std::make_shared<EventBatch>(listener.onEvents);
@@ -211,7 +213,7 @@ Async<RunResult> runJob(JobSite job,
             sink({step.id, StepState::Succeeded, Text::tr("was done meanwhile"), {}, {}});
         }
     }
-    auto ran = co_await carryOutWatched(job, site, *journal, again.plan, sink, hold, stop);
+    auto ran = co_await carryOutWatched(job, again.cluster, *journal, again.plan, sink, hold, stop);
     batch->flush();
     if (!ran) {
         co_return std::unexpected(std::move(ran).error());
@@ -227,7 +229,8 @@ Async<RunResult> runJob(JobSite job,
         result.notVerified = verification.error();
         co_return result;
     }
-    result.now = PlanResult {verification->now.plan, viewOf(*site, verification->now.world)};
+    result.now = PlanResult {verification->now.plan, viewOf(*verification->now.cluster)};
+    verification->now.cluster.reset(); // its site and secrets stay in this thread
     result.verification = *std::move(verification);
     co_return result;
 }
@@ -253,7 +256,8 @@ Async<QList<ObservedKustomization>> fluxJob(
 {
     CASTELLO_CO_CHECK(requireLab(job, stop));
     CASTELLO_CO_TRY(site, openJobSite(job, Pace::AsItIs, stop));
-    CASTELLO_CO_TRY(parts, orderFlux(site, order, part, [](const QString &) { }, stop));
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    CASTELLO_CO_TRY(parts, orderFlux(cluster, order, part, [](const QString &) { }, stop));
     co_return parts;
 }
 

@@ -6,6 +6,8 @@
 #include "backends/engine/files/generate.h"
 #include "backends/engine/flux/fluxcontrol.h"
 #include "backends/engine/verify.h"
+#include "backends/providers/providerlogins.h"
+#include "backends/secrets/keystores/keystore.h"
 #include "qml/workspace/livestate.h"
 
 #include <functional>
@@ -29,7 +31,7 @@ struct JobSite
     double speed = 20; ///< of the lab
     QString file; ///< the path of the castle file
     std::shared_ptr<KeyStore> keys; ///< used in the engine's thread only
-    ProxmoxLogins logins {}; ///< the same
+    ProviderLogins logins {}; ///< the same
 };
 
 /// What a job tells while it is on; called in the engine's thread.
@@ -58,8 +60,8 @@ struct RunResult
 };
 
 /// Looks at the world. Never starts the lab: nothing is what one that does not run holds. With an
-/// earlier look at the same castle only what differs is read, see observeAgain, and every VM every
-/// ten minutes. Errors: as openRealSite and observeWorld.
+/// earlier look at the same castle only what differs is read, see observe, and every VM every
+/// ten minutes. Errors: as openRealSite and observe.
 [[nodiscard]] Async<std::optional<WorldView>> lookAround(
     JobSite job, std::optional<WorldView> before, std::stop_token stop);
 

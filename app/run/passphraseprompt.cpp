@@ -4,7 +4,7 @@
 
 namespace castello {
 
-Result<Secret> PassphraseDesk::ask(PassphraseKeyStore::Purpose purpose)
+Result<Secret> PassphrasePrompt::ask(PassphraseKeyStore::Purpose purpose)
 {
     if (purpose == PassphraseKeyStore::Purpose::CreateFile) {
         return failure(ErrorCode::NotFound,
@@ -26,7 +26,7 @@ Result<Secret> PassphraseDesk::ask(PassphraseKeyStore::Purpose purpose)
     return *std::exchange(m_answer, {});
 }
 
-void PassphraseDesk::answer(std::optional<Secret> passphrase)
+void PassphrasePrompt::answer(std::optional<Secret> passphrase)
 {
     const QMutexLocker lock(&m_mutex);
     if (m_isWaiting) {
@@ -36,7 +36,7 @@ void PassphraseDesk::answer(std::optional<Secret> passphrase)
     }
 }
 
-void PassphraseDesk::close()
+void PassphrasePrompt::close()
 {
     {
         const QMutexLocker lock(&m_mutex);

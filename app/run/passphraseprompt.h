@@ -12,7 +12,7 @@ namespace castello {
 
 /// Where the engine's thread asks for the passphrase of a key file and waits until a person has
 /// answered in the interface's thread.
-class PassphraseDesk : public QObject
+class PassphrasePrompt : public QObject
 {
     Q_OBJECT
 public:
@@ -27,7 +27,7 @@ public:
     void close();
 
 Q_SIGNALS:
-    void asked(); ///< in the interface's thread, when the desk lives there
+    void asked(); ///< in the interface's thread, when the prompt lives there
 
 private:
     QMutex m_mutex;

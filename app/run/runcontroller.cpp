@@ -6,6 +6,7 @@
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/run/journal.h"
+#include "model/providers/providerkind.h"
 
 #include <QFileInfo>
 
@@ -18,9 +19,9 @@ RunController::RunController(DocumentSession *session, LiveState *live, QObject 
     , d(std::make_unique<Private>(this, session, live))
 {
     connect(session, &DocumentSession::documentChanged, this, [this] { d->followDocument(); });
-    connect(&d->desk, &PassphraseDesk::asked, this, &RunController::passphraseWanted);
-    connect(&d->codes, &CodeDesk::asked, this, &RunController::codeWanted);
-    connect(&d->codes, &CodeDesk::withdrawn, this, &RunController::codeNotWanted);
+    connect(&d->prompt, &PassphrasePrompt::asked, this, &RunController::passphraseWanted);
+    connect(&d->codes, &CodePrompt::asked, this, &RunController::codeWanted);
+    connect(&d->codes, &CodePrompt::withdrawn, this, &RunController::codeNotWanted);
     connect(&d->quietLook, &QuietLook::due, this, [this] {
         if (d->activity == Activity::Idle) {
             d->look(d->live->world());
@@ -31,7 +32,7 @@ RunController::RunController(DocumentSession *session, LiveState *live, QObject 
 
 RunController::~RunController()
 {
-    d->desk.close();
+    d->prompt.close();
     d->requestStop();
     d->engine.post([source = d->stopReveal]() mutable { source.request_stop(); });
 }
@@ -72,7 +73,8 @@ QString RunController::obstacleAt(Place place) const
         return {};
     }
     if (castle.providers.isEmpty()) {
-        return tr("The castle has no provider yet: connect to Proxmox VE, in the Castle menu.");
+        return tr("The castle has no provider yet: connect to %1, in the Castle menu.")
+            .arg(usualKind().title);
     }
     if (!castle.id || d->session->path().isEmpty()) {
         return tr("This castle is a sample or was never saved. Save it as your own castle: that "
@@ -114,7 +116,7 @@ Result<std::shared_ptr<KeyStore>> RunController::keyStore()
     return d->openKeys();
 }
 
-ProxmoxLogins RunController::logins()
+ProviderLogins RunController::logins()
 {
     return d->logins;
 }
@@ -277,14 +279,14 @@ void RunController::cancel()
 {
     if (isBusy() && d->activity != Activity::Cancelling) {
         d->setActivity(Activity::Cancelling);
-        d->desk.answer({});
+        d->prompt.answer({});
         d->requestStop();
     }
 }
 
 void RunController::answerPassphrase(std::optional<Secret> passphrase)
 {
-    d->desk.answer(std::move(passphrase));
+    d->prompt.answer(std::move(passphrase));
 }
 
 } // namespace castello

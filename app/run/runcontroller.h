@@ -57,7 +57,7 @@ public:
     [[nodiscard]] Result<std::shared_ptr<KeyStore>> keyStore();
     /// Who has logged in where, with a person asked for codes: see codeWanted(). Used in the
     /// engine's thread only.
-    [[nodiscard]] ProxmoxLogins logins();
+    [[nodiscard]] ProviderLogins logins();
     /// The thread of the jobs, for what is asked of a server beside them. Its answers come back
     /// here: this object is their context. Whoever asks says stop when nobody waits any more.
     [[nodiscard]] EngineThread &engine();

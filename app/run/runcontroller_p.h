@@ -65,9 +65,9 @@ public:
     std::stop_source stopReveal; ///< of what is asked beside the jobs
     std::function<void()> waiting; ///< a job that begins when the look has ended
     QuietLook quietLook;
-    PassphraseDesk desk;
-    CodeDesk codes {&engine};
-    ProxmoxLogins logins {codes.asker()};
+    PassphrasePrompt prompt;
+    CodePrompt codes {&engine};
+    ProviderLogins logins {codes.asker()};
     EngineThread engine; ///< last, so that it ends first
 };
 

@@ -77,7 +77,7 @@ Result<JobSite> RunController::Private::jobSite(Plan::Purpose purpose)
     const int errors = countObstacles(session->diagnostics(), purpose);
     if (errors > 0 || !session->isReadable()) {
         return failure(ErrorCode::InvalidInput,
-            tr("The castle has %n error(s); mend them first, see Problems.", nullptr, errors));
+            tr("The castle has %n error(s); fix them first, see Problems.", nullptr, errors));
     }
     if (const QString obstacle = q->obstacleAt(place); !obstacle.isEmpty()) {
         const bool isNowhere = session->castle().providers.isEmpty();
@@ -95,7 +95,7 @@ Result<std::shared_ptr<KeyStore>> RunController::Private::openKeys()
 {
     if (!keys) {
         auto opened = openKeyStore(keyStoreName,
-            [this](PassphraseKeyStore::Purpose purpose) { return desk.ask(purpose); });
+            [this](PassphraseKeyStore::Purpose purpose) { return prompt.ask(purpose); });
         if (!opened) {
             return std::unexpected(std::move(opened).error());
         }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/runreport.h"
 
-#include "backends/providers/proxmox/orphanedvolumes.h"
 #include "model/plan/diagnosis.h"
 
 #include <QCoreApplication>
@@ -30,7 +29,7 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
 {
     if (report.plan.purpose == Plan::Purpose::Destroy) {
         report.kind = RunReport::Kind::Destroyed;
-        report.summary = Text::tr("%1 is gone: no VM, disk, cloud-init volume or pool member of it "
+        report.summary = Text::tr("%1 is gone: no VM, disk or other resource of it "
                                   "is left.")
                              .arg(report.plan.castleName);
         report.remedy = Text::tr("The drawing and the images stay: Deploy makes it rise again.");
@@ -57,7 +56,7 @@ void tellUnverified(RunReport &report, const RunResult &result)
     report.remains = result.verification->leftovers.join(u'\n');
     report.remedy = result.verification->leftovers.isEmpty()
         ? Text::tr("Look at the new plan and run it: it says what differs.")
-        : adviceOnLeftVolumes();
+        : result.verification->advice;
 }
 
 QString remainsText(const RunOutcome &outcome)

@@ -3,6 +3,7 @@
 #include "app/window/aboutdialog.h"
 
 #include "app/widgets/style/icons.h"
+#include "model/providers/providerkind.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -24,10 +25,11 @@ AboutDialog::AboutDialog(QWidget *parent)
     sign->setAccessibleName(u"Castello"_s);
     auto *name = new QLabel(tr("Castello %1").arg(QStringLiteral(CASTELLO_VERSION)), this);
     name->setProperty("role", u"title"_s);
-    auto *what = new QLabel(
-        tr("Draws, deploys and destroys Kubernetes clusters of Talos Linux on Proxmox VE.\n\n"
-           "It sends nothing about you anywhere. Licence: Apache 2.0."),
-        this);
+    auto *what
+        = new QLabel(tr("Draws, deploys and destroys Kubernetes clusters of Talos Linux on %1.\n\n"
+                        "It sends nothing about you anywhere. Licence: Apache 2.0.")
+                         .arg(providerTitles()),
+            this);
     what->setTextFormat(Qt::PlainText);
     what->setWordWrap(true);
     what->setMinimumWidth(360);

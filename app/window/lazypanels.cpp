@@ -9,20 +9,20 @@
 
 namespace castello {
 
-LatePanels::LatePanels(QWidget *frame)
+LazyPanels::LazyPanels(QWidget *frame)
     : QObject(frame)
     , m_frame(frame)
 {
     m_turn.setInterval(0);
-    connect(&m_turn, &QTimer::timeout, this, &LatePanels::makeNext);
+    connect(&m_turn, &QTimer::timeout, this, &LazyPanels::makeNext);
 }
 
-void LatePanels::add(QDockWidget *dock, Maker maker)
+void LazyPanels::add(QDockWidget *dock, Maker maker)
 {
     m_missing.append({dock, std::move(maker)});
 }
 
-void LatePanels::followPicture()
+void LazyPanels::followPicture()
 {
     if (!isDone()) {
         m_frame->installEventFilter(this);
@@ -30,14 +30,14 @@ void LatePanels::followPicture()
     }
 }
 
-void LatePanels::makeAll()
+void LazyPanels::makeAll()
 {
     while (!isDone()) {
         makeNext();
     }
 }
 
-bool LatePanels::eventFilter(QObject *watched, QEvent *event)
+bool LazyPanels::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Paint) {
         m_frame->removeEventFilter(this);
@@ -48,7 +48,7 @@ bool LatePanels::eventFilter(QObject *watched, QEvent *event)
     return QObject::eventFilter(watched, event);
 }
 
-void LatePanels::makeNext()
+void LazyPanels::makeNext()
 {
     const Missing next = m_missing.takeFirst();
     QWidget *panel = next.make(next.dock);

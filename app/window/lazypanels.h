@@ -13,7 +13,7 @@ namespace castello {
 
 /// The panels that are still to be made. What a person sees first is the drawing: panels come
 /// once it is on the screen, one in each turn of the event loop, or at once when one is wanted.
-class LatePanels : public QObject
+class LazyPanels : public QObject
 {
     Q_OBJECT
 public:
@@ -21,7 +21,7 @@ public:
     using Maker = std::function<QWidget *(QDockWidget *dock)>;
 
     /// `frame` is what they stand in.
-    explicit LatePanels(QWidget *frame);
+    explicit LazyPanels(QWidget *frame);
     void add(QDockWidget *dock, Maker maker);
     [[nodiscard]] bool isDone() const { return m_missing.isEmpty(); }
     /// Makes them after the next picture of the frame.

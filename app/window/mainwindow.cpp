@@ -3,7 +3,7 @@
 #include "app/window/mainwindow.h"
 
 #include "app/panels/canvas/canvasview.h"
-#include "app/providers/proxmox/window/providerdialog.h"
+#include "app/providers/connectdialog.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/messagearea.h"
 #include "app/widgets/style/icons.h"
@@ -28,6 +28,7 @@
 #include "app/window/statusline.h"
 #include "app/window/welcome/welcomepage.h"
 #include "app/window/workbench.h"
+#include "model/providers/providerkind.h"
 
 #include <QCloseEvent>
 #include <QFileInfo>
@@ -136,11 +137,14 @@ void MainWindow::addWindowCommands()
         tr("Language, theme, secrets, lab and shortcuts"),
         Qt::CTRL | Qt::Key_Comma,
         [this] { showSettings(SettingsDialog::Page::General); });
-    add(u"castle.connect"_s,
-        tr("&Connect to Proxmox VE…"),
-        tr("Brings a Proxmox server's hosts into the castle: certificate, token, rights, storages"),
-        Qt::CTRL | Qt::SHIFT | Qt::Key_P,
-        [this] { showProviders(); });
+    for (const ProviderUi &ui : providerUis()) {
+        add(ui.connectCommand(),
+            ui.connectText,
+            ui.connectPurpose,
+            ui.kind == &usualKind() ? QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_P)
+                                    : QKeySequence(),
+            [this, ui] { showProviders({}, ui); });
+    }
     add(u"file.quit"_s, tr("&Quit"), tr("Closes the window"), QKeySequence::Quit, [this] {
         close();
     });
@@ -369,11 +373,11 @@ void MainWindow::showCommandPalette()
     commands->show();
 }
 
-void MainWindow::showProviders(const QString &key)
+void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
 {
-    auto *dialog = new ProviderDialog(&m_workspace, key, this);
-    connect(dialog, &ProviderDialog::identityMade, m_identity, &IdentityCommands::askToKeepACopy);
-    connect(dialog, &ProviderDialog::imported, this, [this](const QString &path) {
+    ConnectDialog *dialog = ui.connect(&m_workspace, key, this);
+    connect(dialog, &ConnectDialog::identityMade, m_identity, &IdentityCommands::askToKeepACopy);
+    connect(dialog, &ConnectDialog::imported, this, [this](const QString &path) {
         m_workspace.selection.select(path);
         m_workbench->goTo(u"canvas"_s);
     });

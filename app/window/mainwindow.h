@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/providers/providerui.h"
 #include "app/window/actionregistry.h"
 #include "app/window/settings/settings.h"
 #include "app/window/settings/settingsdialog.h"
@@ -48,7 +49,7 @@ public Q_SLOTS:
     void showSettings(castello::SettingsDialog::Page page);
     void showCommandPalette();
     /// Connects to the provider of that name; empty = the first one, or a new one.
-    void showProviders(const QString &key = {});
+    void showProviders(const QString &key = {}, const ProviderUi &ui = providerUis().first());
     void showAbout();
 
 protected:

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/menus.h"
 
+#include "app/providers/providerui.h"
 #include "app/window/actionregistry.h"
 #include "app/window/commands/canvascommands.h"
 #include "app/window/commands/filecommands.h"
@@ -109,13 +110,14 @@ void makeMenus(QMenuBar *bar,
             kSeparator});
     fill(view->addMenu(Text::tr("&Theme")), actions, ThemeCommands::ids());
     fill(view, actions, {u"view.resetLayout"_s, u"view.fullScreen"_s});
-    fill(bar->addMenu(Text::tr("&Castle")),
+    QMenu *castle = bar->addMenu(Text::tr("&Castle"));
+    fill(castle, actions, {u"castle.validate"_s, u"castle.nextProblem"_s, kSeparator});
+    for (const ProviderUi &ui : providerUis()) {
+        fill(castle, actions, {ui.connectCommand()});
+    }
+    fill(castle,
         actions,
-        {u"castle.validate"_s,
-            u"castle.nextProblem"_s,
-            kSeparator,
-            u"castle.connect"_s,
-            u"castle.kubeconfig"_s,
+        {u"castle.kubeconfig"_s,
             u"castle.snapshot"_s,
             u"castle.copyIdentity"_s,
             kSeparator,

@@ -110,7 +110,7 @@ void askAll(Workspace *workspace)
     }
     Q_EMIT workspace->run.consentWanted(plan);
     Q_EMIT workspace->run.passphraseWanted();
-    Q_EMIT workspace->run.codeWanted(u"root@pam"_s, u"https://pve:8006"_s);
+    Q_EMIT workspace->run.codeWanted(u"anna"_s, u"https://example.org"_s);
 }
 
 void compareWithFile(MainWindow *window, const QString &folder)

@@ -61,7 +61,7 @@ void hideTitle(QDockWidget *dock)
 
 /// `prepare` gets the panel that was made.
 template <typename Panel>
-LatePanels::Maker maker(
+LazyPanels::Maker maker(
     Workspace *workspace, const std::function<void(Panel *)> &prepare = [](Panel *) { })
 {
     return [workspace, prepare](QDockWidget *dock) {
@@ -77,7 +77,7 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
     : QMainWindow(parent)
     , m_actions(actions)
     , m_canvas(new CanvasView(workspace, this))
-    , m_panels(new LatePanels(this))
+    , m_panels(new LazyPanels(this))
 {
     setObjectName(u"workbench"_s);
     setAccessibleName(tr("Workbench"));
@@ -91,13 +91,13 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
     leadToInspector();
     leadToProblems(*workspace);
     arrange();
-    connect(m_canvas, &CanvasView::drawn, m_panels, &LatePanels::followPicture);
+    connect(m_canvas, &CanvasView::drawn, m_panels, &LazyPanels::followPicture);
     connect(&workspace->run, &RunController::activityChanged, this, [this, workspace] {
         if (workspace->run.activity() == RunController::Activity::Planning) {
             m_panels->makeAll(); // before there is a run whose beginning they would miss
         }
     });
-    connect(m_panels, &LatePanels::done, this, [this] {
+    connect(m_panels, &LazyPanels::done, this, [this] {
         if (m_placed == Placement::Ours) {
             shareSpace(); // the palette has its height only now
         }
@@ -179,7 +179,7 @@ void Workbench::leadToProblems(const Workspace &workspace)
     connect(&workspace.live, &LiveState::planChanged, this, showCount);
 }
 
-QDockWidget *Workbench::addPanel(const QString &id, const QString &title, LatePanels::Maker maker)
+QDockWidget *Workbench::addPanel(const QString &id, const QString &title, LazyPanels::Maker maker)
 {
     m_panelIds.append(id);
     auto *dock = new QDockWidget(title, this);

@@ -62,7 +62,7 @@ private:
     void leadToProblems(const Workspace &workspace);
     void arrange();
     void shareSpace();
-    QDockWidget *addPanel(const QString &id, const QString &title, LatePanels::Maker maker);
+    QDockWidget *addPanel(const QString &id, const QString &title, LazyPanels::Maker maker);
     [[nodiscard]] QDockWidget *dock(const QString &id) const;
     /// Makes all panels now if it is not there yet.
     template <typename Panel>
@@ -70,7 +70,7 @@ private:
 
     ActionRegistry *m_actions;
     CanvasView *m_canvas;
-    LatePanels *m_panels;
+    LazyPanels *m_panels;
     QStringList m_panelIds;
     QByteArray m_layout; ///< to restore once there is room for it
     enum class Placement { None, Ours, Restored } m_placed = Placement::None;

@@ -2,48 +2,47 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_library(castello_engine)
 target_sources(castello_engine PRIVATE
+    adoption.cpp
     castleage.cpp
-    flux/certificates.cpp
-    machines/clusteraccess.cpp
-    machines/cutoffhosts.cpp
+    cluster.cpp
     engine.cpp
     etcd/etcdbackups.cpp
     etcd/etcdfile.cpp
     etcd/etcdkeeping.cpp
+    etcd/partfile.cpp
+    etcd/recovery.cpp
+    etcd/recoverystate.cpp
     executor.cpp
-    stepdurations.cpp
     files/filewriter.cpp
+    files/generate.cpp
+    files/generatedfolder.cpp
+    files/infrastructure.cpp
+    files/rekey.cpp
+    files/sitesecrets.cpp
+    flux/certificates.cpp
     flux/fluxcomparison.cpp
     flux/fluxcontrol.cpp
     flux/fluxkeys.cpp
     flux/fluxstate.cpp
+    flux/longhorn.cpp
+    flux/workloads.cpp
     folders.cpp
-    files/generate.cpp
-    files/generatedfolder.cpp
-    files/infrastructure.cpp
-    credentials.cpp
     keystores.cpp
     lease.cpp
+    machines/clusteraccess.cpp
     machines/configdrift.cpp
-    flux/longhorn.cpp
+    machines/cutoffhosts.cpp
+    machines/machineaddresses.cpp
     machines/machinenetwork.cpp
     machines/machineobserver.cpp
     machines/machinereadiness.cpp
     observer.cpp
-    opensite.cpp
-    etcd/partfile.cpp
     preflight/addresscheck.cpp
     preflight/imagecheck.cpp
     preflight/preflight.cpp
     preflight/secretscheck.cpp
-    etcd/recovery.cpp
-    etcd/recoverystate.cpp
     site.cpp
-    files/rekey.cpp
-    files/sitesecrets.cpp
-    verify.cpp
-    machines/machineaddresses.cpp
-    flux/workloads.cpp
+    stepdurations.cpp
     steps/etcdsnapshot.cpp
     steps/etcdsteps.cpp
     steps/fluxrequests.cpp
@@ -51,9 +50,12 @@ target_sources(castello_engine PRIVATE
     steps/kubernetessteps.cpp
     steps/longhornremoval.cpp
     steps/machineidentity.cpp
+    steps/providersteps.cpp
     steps/secretsteps.cpp
     steps/talossteps.cpp
+    verdict.cpp
+    verify.cpp
 )
 target_link_libraries(castello_engine PUBLIC
-    castello_flux castello_git castello_imagefactory castello_kubernetes castello_lab_client castello_proxmox castello_run castello_secrets
-    castello_talos)
+    castello_flux castello_git castello_imagefactory castello_kubernetes castello_providers castello_run
+    castello_secrets castello_talos)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/castleage.h"
 
+#include "backends/engine/site.h"
 #include "model/plan/lifespan.h"
 
 namespace castello {
@@ -12,7 +13,7 @@ std::optional<QDateTime> bornAt(const Site &site, const Ownership &ownership)
 {
     std::optional<QDateTime> oldest;
     for (const ObservedVm &vm : ownership.ours.values() + ownership.unfinished.values()) {
-        const auto claim = readOwnershipClaim(vm.description);
+        const auto claim = vm.claim;
         if (claim && claim->bornAt && (!oldest || *claim->bornAt < *oldest)) {
             oldest = claim->bornAt;
         }

@@ -11,8 +11,8 @@
 #include "backends/engine/machines/configdrift.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/preflight/preflight.h"
+#include "backends/engine/site.h"
 #include "backends/engine/stepdurations.h"
-#include "backends/providers/proxmox/interruptedrun.h"
 #include "backends/run/planrunner.h"
 #include "model/plan/ownership.h"
 #include "model/plan/planner.h"
@@ -32,97 +32,86 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(castello::Engine)
 };
 
-bool isKnown(const ObservedWorld &world, const Step &step)
+bool hasConfiguredMachines(const Cluster &cluster)
 {
-    return std::ranges::any_of(world.vms, [&step](const ObservedVm &vm) {
-        return vm.host.provider == step.host->provider && vm.vmid == step.vmid;
-    });
-}
-
-/// A VM that we may not see holds its VMID all the same.
-ObservedVm hiddenVm(const Step &step)
-{
-    ObservedVm vm;
-    vm.host = *step.host;
-    vm.vmid = step.vmid;
-    vm.name = Text::tr("a VM that the token may not see");
-    return vm;
-}
-
-bool hasConfiguredMachines(const Site &site)
-{
-    return std::ranges::any_of(site.observedVms, [](const ObservedVm &vm) {
-        const auto claim = readOwnershipClaim(vm.description);
-        return claim && claim->hasConfig();
-    });
+    return std::ranges::any_of(
+        cluster.vms, [](const ObservedVm &vm) { return vm.claim && vm.claim->hasConfig(); });
 }
 
 /// Two machines with one address would break both: a planned address must not be that of a VM in
 /// sight that is not ours, for example of the same castle under another name.
-Result<void> requireFreeAddresses(const Site &site, const ObservedWorld &world, const Plan &plan)
+Result<void> requireFreeAddresses(
+    const Cluster &cluster, const ObservedWorld &world, const Plan &plan)
 {
-    const Ownership ownership = classifyOwnership(site.castleId, site.castle.name, world.vms);
+    const Ownership &ownership = cluster.ownership;
     const auto isOurs = [&ownership](const ObservedVm &vm) {
         return ownership.ours.values().contains(vm) || ownership.unfinished.values().contains(vm);
     };
     for (const Step &step : plan.steps) {
         const Machine *machine
-            = step.kind == StepKind::CreateVm ? site.findMachine(*step.machine) : nullptr;
+            = step.kind == StepKind::CreateVm ? cluster.findMachine(*step.machine) : nullptr;
         for (const ObservedVm &vm : world.vms) {
             if (machine && !vm.isTemplate // which never runs
-                && addressInIpConfig(vm.ipConfig) == machine->address() && !isOurs(vm)) {
+                && vm.address == machine->address() && !isOurs(vm)) {
                 return failure(ErrorCode::Occupied,
                     Text::tr("the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of "
                              "this castle; change the address, or remove that VM")
                         .arg(machine->address().toString(), machine->name)
-                        .arg(vm.vmid)
-                        .arg(vm.name, vm.host.toString()));
+                        .arg(vm.id, vm.name, vm.host.toString()));
             }
         }
     }
     return {};
 }
 
-/// VMIDs that are asked about before a deploy, one request each; the create call reserves one in
-/// any case. All are once one was found taken by a VM that the token may not see.
-constexpr qsizetype kVmidsAsked = 6;
 constexpr qsizetype kRunsToLearnFrom = 5;
 
-/// Plans, asks whether the VMIDs that it chose are free, and plans again around those that are not.
-Async<Plan> planInFreeVmids(std::shared_ptr<Site> site, ObservedWorld *world, std::stop_token stop)
+/// The steps that make a VM at this provider.
+QList<Step> creationsAt(const Plan &plan, const QString &provider)
 {
-    bool asksAboutAll = std::ranges::contains(
-        Journal::readOpenFacts(site->stateFolder), steps::kTakenFact, &JournalFact::key);
-    QList<steps::VmPlaceFact> free;
+    QList<Step> steps = plan.steps;
+    steps.removeIf([&provider](const Step &step) {
+        return step.kind != StepKind::CreateVm || step.host->provider != provider;
+    });
+    return steps;
+}
+
+/// Plans, asks whether something that nobody sees is in the way, and plans again around it.
+Async<Plan> planInFreePlaces(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
+{
+    const SitePointer site = cluster->site;
     for (;;) {
         auto plan = planDeploy(site->castle, *world);
         if (!plan) {
             co_return std::unexpected(std::move(plan).error());
         }
-        bool isSettled = true;
-        for (const Step &step : std::as_const(plan->steps)) {
-            if (step.kind != StepKind::CreateVm || isKnown(*world, step)
-                || free.contains(steps::VmPlaceFact {*step.host, step.vmid})
-                || (!asksAboutAll && free.size() >= kVmidsAsked)) {
-                continue;
-            }
-            const auto proxmox = site->providers.value(step.host->provider);
-            CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(step.vmid, stop));
-            if (isFree) {
-                free.append({*step.host, step.vmid});
-            } else {
-                world->vms.append(hiddenVm(step));
-                asksAboutAll = true;
-                isSettled = false;
-            }
+        QList<ObservedVm> hidden;
+        for (const auto &[key, provider] : site->providers.asKeyValueRange()) {
+            CASTELLO_CO_TRY(found, provider->findHidden(creationsAt(*plan, key), stop));
+            hidden += found;
         }
-        if (isSettled) {
-            if (const auto isFree = requireFreeAddresses(*site, *world, *plan); !isFree) {
+        if (hidden.isEmpty()) {
+            if (const auto isFree = requireFreeAddresses(*cluster, *world, *plan); !isFree) {
                 co_return std::unexpected(isFree.error());
             }
             co_return *std::move(plan);
         }
+        world->vms += hidden;
     }
+}
+
+/// Waits for what an interrupted run left going at the providers. Returns what a person should know
+/// of it.
+Async<QStringList> settleInterruptedRun(
+    SitePointer site, Plan::Purpose purpose, std::stop_token stop)
+{
+    QStringList notes;
+    const QList<JournalFact> facts = Journal::readOpenFacts(site->stateFolder);
+    for (const auto &provider : site->providers) {
+        CASTELLO_CO_TRY(said, provider->settle(facts, purpose, stop));
+        notes += said;
+    }
+    co_return notes;
 }
 
 QString lineOf(const Diagnostic &finding)
@@ -148,15 +137,15 @@ void addPatience(Plan &plan, double speed)
 
 } // namespace
 
-Async<PlannedWorld> observeAndPlan(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop)
+Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std::stop_token stop)
 {
     CASTELLO_CO_TRY(notes, settleInterruptedRun(site, purpose, stop));
-    CASTELLO_CO_TRY(world, observeWorld(site, stop));
+    CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
+    ObservedWorld &world = cluster->world;
     if (world.isBootstrapped) { // whatever recovery was begun is over, or was not needed
         forgetRecoveryState(*site);
     }
-    if (const auto other = othersLease(*site, world.vms)) {
+    if (const auto other = othersLease(*cluster, world.vms)) {
         notes.append(describe(*other));
     }
     if (purpose == Plan::Purpose::Destroy) {
@@ -164,24 +153,24 @@ Async<PlannedWorld> observeAndPlan(
         if (!plan) {
             co_return std::unexpected(plan.error());
         }
-        PlannedWorld planned {*plan, world};
+        PlannedWorld planned {*plan, cluster};
         planned.plan.notes += notes;
         co_return planned;
     }
-    if (!site->access && hasConfiguredMachines(*site)) {
+    if (!site->hasAccess() && hasConfiguredMachines(*cluster)) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("machines of this castle exist and its secrets %1 are not here; restore the "
                      "file from Git: without it nobody can talk to them, and new secrets would "
                      "make a second cluster")
                 .arg(bundlePath(*site)));
     }
-    if (site->access) {
-        CASTELLO_CO_CHECK(compareConfigs(site, &world, stop));
+    if (site->hasAccess()) {
+        CASTELLO_CO_CHECK(compareConfigs(cluster, &world, stop));
     }
     if (site->workloads) {
-        CASTELLO_CO_CHECK(observeGitOps(site, &world, stop));
+        CASTELLO_CO_CHECK(observeGitOps(cluster, &world, stop));
     }
-    CASTELLO_CO_TRY(plan, planInFreeVmids(site, &world, stop));
+    CASTELLO_CO_TRY(plan, planInFreePlaces(cluster, &world, stop));
     plan.notes += notes;
     if (site->infrastructure && !plan.isEmpty()) {
         CASTELLO_CO_TRY(keeping, describeKeeping(site, stop));
@@ -190,15 +179,14 @@ Async<PlannedWorld> observeAndPlan(
         }
     }
     learnFrom(readLatestRuns(site->stateFolder, kRunsToLearnFrom), plan);
-    co_return PlannedWorld {plan, world};
+    co_return PlannedWorld {plan, cluster};
 }
 
-Async<PlannedWorld> planAndCheck(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop)
+Async<PlannedWorld> planAndCheck(SitePointer site, Plan::Purpose purpose, std::stop_token stop)
 {
     CASTELLO_CO_TRY(planned, observeAndPlan(site, purpose, stop));
     if (purpose == Plan::Purpose::Deploy) {
-        CASTELLO_CO_TRY(findings, preflight(site, planned.plan, stop));
+        CASTELLO_CO_TRY(findings, preflight(planned.cluster, planned.plan, stop));
         for (const Diagnostic &finding : std::as_const(findings)) {
             if (finding.severity != Severity::Error) {
                 planned.plan.notes.append(lineOf(finding));
@@ -209,8 +197,7 @@ Async<PlannedWorld> planAndCheck(
     co_return planned;
 }
 
-Async<PlannedWorld> makePlan(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop)
+Async<PlannedWorld> makePlan(SitePointer site, Plan::Purpose purpose, std::stop_token stop)
 {
     CASTELLO_CO_TRY(planned, planAndCheck(site, purpose, stop));
     QStringList errors;
@@ -244,26 +231,27 @@ Result<void> requireUnprotected(const Castle &castle, const Plan &plan)
     return {};
 }
 
-Async<RunOutcome> carryOut(std::shared_ptr<Site> site,
+Async<RunOutcome> carryOut(ClusterPointer cluster,
     std::shared_ptr<Journal> journal,
     Plan plan,
     RunEventSink sink,
     std::stop_token stop,
     std::shared_ptr<RunHold> hold)
 {
-    if (const auto may = requireUnprotected(site->castle, plan); !may) {
+    if (const auto may = requireUnprotected(cluster->castle, plan); !may) {
         co_return std::unexpected(may.error());
     }
+    const SitePointer site = cluster->site;
     addPatience(plan, site->speed);
-    CASTELLO_CO_CHECK(takeLease(site, plan, stop));
-    EngineExecutor executor(site);
+    CASTELLO_CO_CHECK(takeLease(cluster, plan, stop));
+    EngineExecutor executor(cluster);
     RunOptions options;
     options.maxParallel = std::max(8, int(kStepsAtOnce / site->speed));
     options.keepsGoing = plan.purpose == Plan::Purpose::Destroy; // what can go goes
     options.hold = std::move(hold);
     auto outcome
         = co_await runPlan(plan, &executor, journal.get(), site->clock.get(), options, sink, stop);
-    co_await endLease(site, stop);
+    co_await endLease(cluster, stop);
     if (plan.purpose == Plan::Purpose::Destroy && outcome && outcome->isComplete()) {
         forgetRecoveryState(*site); // the next life has an etcd of its own
     }

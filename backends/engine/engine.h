@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "backends/run/journal.h"
 #include "backends/run/planrunner.h"
 #include "model/base/diagnostic.h"
@@ -16,26 +16,26 @@
 
 namespace castello {
 
-/// The plan with the world that it was made from.
+/// The plan with what it was made from.
 struct PlannedWorld
 {
     Plan plan;
-    ObservedWorld world;
+    ClusterPointer cluster; ///< as it was seen; carries the plan out
     QList<Diagnostic> findings {}; ///< of the preflight; errors stand in the way
 };
 
 /// Waits for what an interrupted run left going, observes and plans. Changes nothing.
 [[nodiscard]] Async<PlannedWorld> observeAndPlan(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop);
+    SitePointer site, Plan::Purpose purpose, std::stop_token stop);
 
 /// The same, and before a deploy whether the providers are ready for it (`preflight/`): the plan is
 /// not to be run while there are errors among the findings.
 [[nodiscard]] Async<PlannedWorld> planAndCheck(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop);
+    SitePointer site, Plan::Purpose purpose, std::stop_token stop);
 
 /// The same, with what stands in the way as an error. Errors: also Conflict.
 [[nodiscard]] Async<PlannedWorld> makePlan(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop);
+    SitePointer site, Plan::Purpose purpose, std::stop_token stop);
 
 /// Who may change a castle: nobody else does while this is held. Take it before the plan that is
 /// to be run, so that the plan is of a world that stays. Errors: as Journal::open.
@@ -47,7 +47,7 @@ struct PlannedWorld
 
 /// Runs a plan that the person has seen and agreed to; `hold` pauses it. Errors, with nothing done:
 /// as requireUnprotected, takeLease and runPlan.
-[[nodiscard]] Async<RunOutcome> carryOut(std::shared_ptr<Site> site,
+[[nodiscard]] Async<RunOutcome> carryOut(ClusterPointer cluster,
     std::shared_ptr<Journal> journal,
     Plan plan,
     RunEventSink sink,

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "backends/run/stepexecutor.h"
 
 #include <memory>
@@ -13,12 +13,12 @@ namespace castello {
 class EngineExecutor : public StepExecutor
 {
 public:
-    explicit EngineExecutor(std::shared_ptr<Site> site);
+    explicit EngineExecutor(ClusterPointer cluster);
     [[nodiscard]] Async<QString> execute(
-        Step step, StepContext *context, std::stop_token stop) override;
+        Step step, StepNotes *context, std::stop_token stop) override;
 
 private:
-    std::shared_ptr<Site> m_site;
+    ClusterPointer m_cluster;
 };
 
 } // namespace castello

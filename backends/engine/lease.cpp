@@ -3,8 +3,8 @@
 #include "backends/engine/lease.h"
 
 #include "backends/async/deadline.h"
-#include "backends/engine/machines/machineaddresses.h"
-#include "backends/providers/proxmox/steps/stepvm.h"
+#include "backends/engine/site.h"
+#include "backends/engine/verdict.h"
 #include "model/plan/plantime.h"
 
 #include <QCoreApplication>
@@ -27,17 +27,17 @@ struct Text
 
 constexpr auto kShortest = minutes(30);
 constexpr int kPatience = 3; ///< times the expected length of the run
-constexpr int kTries = 3; ///< while somebody else changes the VM's configuration
+constexpr int kTries = 3;
 constexpr auto kEnd = seconds(10);
 constexpr auto kQuickEnd = milliseconds(400); ///< a cancel is over within a second
 
 /// The computer and the folder of the journal there: whoever has the lock of that journal is the
 /// one who holds the lease, also after a crash.
-QUuid holderOf(const Site &site)
+QUuid holderOf(const Cluster &cluster)
 {
-    return QUuid::createUuidV5(site.castleId,
+    return QUuid::createUuidV5(cluster.castleId,
         QSysInfo::machineUniqueId() + QSysInfo::machineHostName().toUtf8() + '\n'
-            + site.stateFolder.toUtf8());
+            + cluster.site->stateFolder.toUtf8());
 }
 
 QString personOnComputer()
@@ -49,11 +49,11 @@ QString personOnComputer()
 
 /// Where a lease can be written, the best place first and the same one for every computer. Not
 /// what an interrupted create left: it is not a machine yet.
-QList<ObservedVm> bearersOf(const Site &site)
+QList<ObservedVm> bearersOf(const Cluster &cluster)
 {
     QList<ObservedVm> bearers;
-    QMap<MachineId, ObservedVm> others = site.observedVms;
-    for (const Machine &machine : site.machines) {
+    QMap<MachineId, ObservedVm> others = cluster.vms;
+    for (const Machine &machine : cluster.machines) {
         if (others.contains(machine.id)) {
             bearers.append(others.take(machine.id));
         }
@@ -61,65 +61,48 @@ QList<ObservedVm> bearersOf(const Site &site)
     return bearers + others.values();
 }
 
-/// Where the bearer's VM is now; as it was when nobody can say.
-Async<HostRef> hostOf(std::shared_ptr<Site> site, LeaseBearer bearer, std::stop_token stop)
+/// Writes the VM's claim anew, with our lease or without; whether it could. Errors: Conflict, of
+/// another's lease.
+Async<bool> writeLease(
+    ClusterPointer cluster, LeaseBearer bearer, std::optional<Lease> lease, std::stop_token stop)
 {
-    const auto place = co_await findVmPlace(site, bearer.host.provider, bearer.vmid, stop);
-    co_return place && *place ? (*place)->host : bearer.host;
-}
-
-/// Reads the VM and writes its claim anew, with our lease or without; whether it could. Errors:
-/// Conflict, of another's lease.
-Async<bool> writeLease(std::shared_ptr<Site> site,
-    LeaseBearer bearer,
-    std::optional<Lease> lease,
-    std::stop_token stop)
-{
-    const auto proxmox = site->providers.value(bearer.host.provider);
-    for (int attempt = 0; attempt < kTries; ++attempt) {
-        const auto vm = co_await proxmox->readVm(bearer.host, bearer.vmid, stop);
-        if (!vm && mayBeElsewhere(vm.error())) {
-            CASTELLO_CO_TRY(host, hostOf(site, bearer, stop));
-            if (host != bearer.host) {
-                bearer.host = host;
-                continue;
-            }
+    if (bearer.vm.id.isEmpty()) {
+        co_return false; // its provider has not made it yet
+    }
+    const auto provider = cluster->providerOf(bearer.vm.host);
+    std::optional<Lease> other;
+    const auto claim = [&](const ObservedVm &vm) -> Result<OwnershipClaim> {
+        other = othersLease(*cluster, {vm});
+        if (other || whose(*cluster, bearer.machine, vm, {}) == Whose::NotOurs) {
+            return failure(ErrorCode::PermissionDenied, {});
         }
-        if (!vm || !*vm || steps::whose(*site, **vm, bearer.machine) == steps::Whose::NotOurs) {
-            co_return false;
-        }
-        if (const auto other = othersLease(*site, {**vm})) {
+        OwnershipClaim wanted = *vm.claim;
+        wanted.lease = lease;
+        return wanted;
+    };
+    const ClaimOrder order {bearer.vm, claim};
+    for (int attempt = 1;; ++attempt) { // each looks first whether it is there by now
+        const auto written = co_await provider->writeClaim(order, stop);
+        if (other) {
             co_return refuse(*other);
         }
-        auto claim = readOwnershipClaim((*vm)->description);
-        if (!claim || claim->lease == lease) {
-            co_return true;
-        }
-        claim->lease = lease;
-        const auto written = co_await proxmox->setDescription(bearer.host,
-            bearer.vmid,
-            withOwnershipClaim((*vm)->description, *claim),
-            (*vm)->digest,
-            stop);
-        if (written) {
-            co_return true;
-        }
-        const ErrorCode why = written.error().code;
-        if (why != ErrorCode::Conflict && why != ErrorCode::UnknownOutcome) {
-            co_return false;
+        const bool mayPass = !written
+            && (written.error().code == ErrorCode::Conflict
+                || written.error().code == ErrorCode::UnknownOutcome);
+        if (!mayPass || attempt == kTries) {
+            co_return written.has_value();
         }
     }
-    co_return false;
 }
 
 } // namespace
 
-std::optional<Lease> othersLease(const Site &site, const QList<ObservedVm> &vms)
+std::optional<Lease> othersLease(const Cluster &cluster, const QList<ObservedVm> &vms)
 {
     for (const ObservedVm &vm : vms) {
-        const auto claim = readOwnershipClaim(vm.description);
-        if (claim && claim->castle == site.castleId && claim->lease
-            && claim->lease->holder != holderOf(site) && claim->lease->until > site.now()) {
+        const auto &claim = vm.claim;
+        if (claim && claim->castle == cluster.castleId && claim->lease
+            && claim->lease->holder != holderOf(cluster) && claim->lease->until > cluster.now()) {
             return claim->lease;
         }
     }
@@ -141,56 +124,55 @@ std::unexpected<Error> refuse(const Lease &lease)
                 QLocale().toString(lease.until.toLocalTime(), QLocale::ShortFormat)));
 }
 
-Async<void> takeLease(std::shared_ptr<Site> site, Plan plan, std::stop_token stop)
+Async<void> takeLease(ClusterPointer cluster, Plan plan, std::stop_token stop)
 {
-    if (const auto other = othersLease(*site, site->knownVms)) {
+    if (const auto other = othersLease(*cluster, cluster->world.vms)) {
         co_return refuse(*other);
     }
     const auto length = std::max<milliseconds>(kShortest, kPatience * remainingTime(plan));
-    const QDateTime now = site->now();
-    const Lease lease {holderOf(*site), personOnComputer(), now, now.addDuration(length)};
-    for (const ObservedVm &vm : bearersOf(*site)) {
-        const auto claim = readOwnershipClaim(vm.description);
-        site->lease = LeaseBearer {{claim->machine}, vm.host, vm.vmid, lease};
-        const auto isWritten = co_await writeLease(site, *site->lease, lease, stop);
+    const QDateTime now = cluster->now();
+    const Lease lease {holderOf(*cluster), personOnComputer(), now, now.addDuration(length)};
+    for (const ObservedVm &vm : bearersOf(*cluster)) {
+        cluster->lease = LeaseBearer {{vm.claim->machine}, vm.ref(), lease};
+        const auto isWritten = co_await writeLease(cluster, *cluster->lease, lease, stop);
         if (isWritten && *isWritten) {
             co_return {};
         }
         if (stop.stop_requested()) {
-            co_await endLease(site, stop);
+            co_await endLease(cluster, stop);
             co_return failure(ErrorCode::Cancelled, Text::tr("cancelled"));
         }
-        site->lease.reset();
+        cluster->lease.reset();
         if (!isWritten) {
             co_return std::unexpected(isWritten.error());
         }
     }
     const auto first = std::ranges::find(plan.steps, StepKind::CreateVm, &Step::kind);
     if (first != plan.steps.cend()) {
-        site->lease = LeaseBearer {*first->machine, *first->host, first->vmid, lease};
+        cluster->lease = LeaseBearer {*first->machine, {*first->host, first->vm}, lease};
     }
     co_return {};
 }
 
-Async<void> keepLease(std::shared_ptr<Site> site, std::stop_token stop)
+Async<void> keepLease(ClusterPointer cluster, std::stop_token stop)
 {
-    const QDateTime now = site->now();
-    if (!site->lease || now < site->lease->lease.until) {
+    const QDateTime now = cluster->now();
+    if (!cluster->lease || now < cluster->lease->lease.until) {
         co_return {};
     }
-    site->lease->lease.until = now.addDuration(kShortest); // at once: other steps begin, too
-    CASTELLO_CO_TRY(isWritten, writeLease(site, *site->lease, site->lease->lease, stop));
-    if (!isWritten && site->lease) {
-        site->lease->lease.until = now; // the next step tries again: its VM may be on its way
+    cluster->lease->lease.until = now.addDuration(kShortest); // at once: other steps begin, too
+    CASTELLO_CO_TRY(isWritten, writeLease(cluster, *cluster->lease, cluster->lease->lease, stop));
+    if (!isWritten && cluster->lease) {
+        cluster->lease->lease.until = now; // the next step tries again: its VM may be on its way
     }
     co_return {};
 }
 
-Async<void> endLease(std::shared_ptr<Site> site, std::stop_token stop)
+Async<void> endLease(ClusterPointer cluster, std::stop_token stop)
 {
-    if (const auto bearer = std::exchange(site->lease, {})) {
+    if (const auto bearer = std::exchange(cluster->lease, {})) {
         const Deadline deadline(stop.stop_requested() ? milliseconds(kQuickEnd) : kEnd, {});
-        co_await writeLease(site, *bearer, {}, deadline.token());
+        co_await writeLease(cluster, *bearer, {}, deadline.token());
     }
     co_return {};
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "model/plan/plan.h"
 
 /// One run of a castle at a time, also across computers, which know nothing of each other's
@@ -12,7 +12,8 @@
 namespace castello {
 
 /// Who else changes the castle now, as these VMs say; nothing = nobody.
-[[nodiscard]] std::optional<Lease> othersLease(const Site &site, const QList<ObservedVm> &vms);
+[[nodiscard]] std::optional<Lease> othersLease(
+    const Cluster &cluster, const QList<ObservedVm> &vms);
 
 /// What to tell a person about it.
 [[nodiscard]] QString describe(const Lease &lease);
@@ -24,14 +25,14 @@ namespace castello {
 /// with it. A machine that cannot be written on, as its host is down, is passed over; when all are,
 /// the run goes on without. Errors, with nothing left behind: Conflict (another computer holds
 /// one), Cancelled.
-[[nodiscard]] Async<void> takeLease(std::shared_ptr<Site> site, Plan plan, std::stop_token stop);
+[[nodiscard]] Async<void> takeLease(ClusterPointer cluster, Plan plan, std::stop_token stop);
 
 /// Before each step: a run that was paused, or whose computer slept, for longer than its lease
 /// takes it anew. Errors: Conflict (another computer has taken over).
-[[nodiscard]] Async<void> keepLease(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<void> keepLease(ClusterPointer cluster, std::stop_token stop);
 
 /// Takes it off again, after a cancel (`stop` is requested) only if that is quick. What is not
 /// taken off ends by itself.
-[[nodiscard]] Async<void> endLease(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<void> endLease(ClusterPointer cluster, std::stop_token stop);
 
 } // namespace castello

@@ -6,16 +6,11 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/machines/cutoffhosts.h"
-#include "backends/engine/machines/machineaddresses.h"
 #include "backends/engine/machines/machineobserver.h"
-#include "backends/providers/proxmox/capabilities.h"
-#include "backends/providers/proxmox/images/imageformat.h"
-#include "backends/providers/proxmox/images/imagestate.h"
-#include "backends/providers/proxmox/steps/facts.h"
-#include "backends/providers/proxmox/templates.h"
+#include "backends/engine/site.h"
 #include "backends/run/journal.h"
-#include "model/generate/talos/schematic.h"
 #include "model/plan/ownership.h"
+#include "model/providers/providerkind.h"
 
 #include <algorithm>
 
@@ -23,207 +18,114 @@ namespace castello {
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
-
-/// Where the castle's machines are, or shall be.
-QStringList hostsAt(const Site &site, const QString &provider)
+void add(ObservedWorld &world, const QString &provider, ProviderWorld &&seen)
 {
-    QStringList hosts;
-    for (const Machine &machine : site.machines) {
-        if (machine.host.provider == provider && !hosts.contains(machine.host.host)) {
-            hosts.append(machine.host.host);
-        }
+    world.vms += seen.vms;
+    world.hosts.insert(seen.hosts);
+    world.tasks += seen.tasks;
+    world.hasImage.insert(seen.hasImage);
+    world.imagePaths.insert(seen.imagePaths);
+    world.sharedStorages.insert(provider, seen.sharedStorages);
+    world.templates += seen.templates;
+    if (!seen.resources.isEmpty()) {
+        world.resources.insert(provider, seen.resources);
     }
-    return hosts;
+    if (!seen.endpoint.isEmpty()) {
+        world.endpoint = seen.endpoint;
+    }
 }
 
-QStringList sharedStorages(const ProxmoxInventory &inventory)
+Async<void> observeProviders(SitePointer site,
+    std::optional<ObservedWorld> before,
+    ObservedWorld *world,
+    std::stop_token stop)
 {
-    QStringList names;
-    for (const QList<ProxmoxStorage> &storages : inventory.storages) {
-        for (const ProxmoxStorage &storage : storages) {
-            if (storage.isShared && !names.contains(storage.name)) {
-                names.append(storage.name);
-            }
-        }
-    }
-    return names;
-}
-
-/// Nobody can read what lies on a host that is down: takes such VMs off the list and gives them as
-/// they were known, switched off.
-QList<ObservedVm> takeUnreachable(ProxmoxInventory *inventory, const QList<ObservedVm> &known)
-{
-    QList<ObservedVm> unreachable;
-    for (ObservedVm vm : known) {
-        const auto host = std::ranges::find(inventory->hosts, vm.host.host, &ProxmoxHost::name);
-        const bool isDown = host != inventory->hosts.cend() && !host->isOnline;
-        const auto isIt = [&vm](const VmSummary &listed) {
-            return listed.vmid == vm.vmid && listed.host == vm.host;
-        };
-        if (isDown && inventory->vms.removeIf(isIt) > 0) {
-            vm.isRunning = false;
-            unreachable.append(vm);
-        }
-    }
-    return unreachable;
-}
-
-Async<void> observeProviders(
-    SitePointer site, QList<ObservedVm> known, ObservedWorld *world, std::stop_token stop)
-{
-    for (const auto &[key, provider] : site->castle.providers.asKeyValueRange()) {
-        const auto proxmox = site->providers.value(key);
-        CASTELLO_CO_TRY(inventory, proxmox->inventory(stop));
-        site->inventories.insert(key, inventory);
-        QList<ObservedVm> knownHere = known;
-        knownHere.removeIf([&key](const ObservedVm &vm) { return vm.host.provider != key; });
-        world->vms += takeUnreachable(&inventory, knownHere);
-        const QList<VmidRange> ranges = vmidsOf(*site, key, inventory.vms);
-        CASTELLO_CO_TRY(
-            vms, proxmox->observeVms(inventory.vms, provider.pool, ranges, knownHere, stop));
-        CASTELLO_CO_CHECK(readMovedVms(site, &vms, stop));
-        world->vms += vms;
-        world->sharedStorages.insert(key, sharedStorages(inventory));
-        const auto tasks = co_await proxmox->runningTasks(hostsAt(*site, key), stop);
-        world->tasks += tasks.value_or(QList<ObservedTask>()); // for people: does without
+    LookOrder look;
+    look.isQuick = before.has_value();
+    look.facts = Journal::readOpenFacts(site->stateFolder);
+    for (const auto &[key, provider] : site->providers.asKeyValueRange()) {
+        look.known = before ? before->vms : QList<ObservedVm>();
+        look.known.removeIf([&key](const ObservedVm &vm) { return vm.host.provider != key; });
+        CASTELLO_CO_TRY(seen, provider->observe(look, stop));
+        add(*world, key, std::move(seen));
     }
     co_return {};
 }
 
 /// The lab is the one server behind all providers, and each of them shows the same VMs: every VM
 /// stays once, at the provider where its machine belongs.
-void dropRepeated(const Site &site, QList<ObservedVm> &vms)
+void dropRepeated(const Castle &castle, QList<ObservedVm> &vms)
 {
-    QMap<int, ObservedVm> byVmid;
+    const QList<Machine> machines = machinesOf(castle);
+    QList<ObservedVm> kept;
     for (const ObservedVm &vm : std::as_const(vms)) {
-        const auto claim = readOwnershipClaim(vm.description);
-        const Machine *machine = claim ? site.findMachine({claim->machine}) : nullptr;
-        if (!byVmid.contains(vm.vmid) || (machine != nullptr && machine->host == vm.host)) {
-            byVmid.insert(vm.vmid, vm);
-        }
-    }
-    vms = byVmid.values();
-}
-
-/// What another host was found to have on a storage that is this one's, too.
-std::optional<bool> seenOnAnother(
-    const ObservedWorld &world, const HostRef &host, const QString &storage)
-{
-    if (!world.sharedStorages.value(host.provider).contains(storage)) {
-        return std::nullopt;
-    }
-    for (const auto &[other, hasImage] : world.hasImage.asKeyValueRange()) {
-        if (other.provider == host.provider) {
-            return hasImage;
-        }
-    }
-    return std::nullopt;
-}
-
-Async<void> observeImages(SitePointer site, ObservedWorld *world, std::stop_token stop)
-{
-    const auto copies = std::make_shared<CopiesSeen>();
-    CASTELLO_CO_TRY(ways, chooseImageWays(site, stop));
-    world->imagePaths = ways;
-    for (const auto &[host, way] : ways.asKeyValueRange()) {
-        const QString storage = site->castle.providers.value(host.provider).imageStorage;
-        if (const auto known = seenOnAnother(*world, host, storage)) {
-            world->hasImage.insert(host, *known);
+        const auto known = std::ranges::find(kept, vm.id, &ObservedVm::id);
+        if (known == kept.end()) {
+            kept.append(vm);
             continue;
         }
-        const QString file
-            = imageFileName(schematicOf(site->castle), site->castle.versions.talos, way);
-        const auto image = co_await lookAtImage(site, host, file, copies, stop);
-        // Why else it is not told the preflight finds, with everything else that is missing.
-        if (!image && image.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(image.error());
-        }
-        world->hasImage.insert(host, image && image->kind == ImageState::Kind::Whole);
-    }
-    co_return {};
-}
-
-/// What an interrupted run noted of its clones.
-void recallClones(Site &site)
-{
-    for (const JournalFact &fact : Journal::readOpenFacts(site.stateFolder)) {
-        const auto clone
-            = fact.key == steps::kCloneFact ? steps::CloneFact::parse(fact.value) : std::nullopt;
-        if (clone) {
-            site.ownClones.insert(clone->clone, clone->place);
+        const auto machine = vm.claim
+            ? std::ranges::find(machines, MachineId {vm.claim->machine}, &Machine::id)
+            : machines.cend();
+        if (machine != machines.cend() && machine->host == vm.host) {
+            *known = vm;
         }
     }
-}
-
-Async<void> observeTemplates(SitePointer site, ObservedWorld *world, std::stop_token stop)
-{
-    for (const auto &[key, provider] : site->castle.providers.asKeyValueRange()) {
-        if (provider.templateVm.isEmpty()) {
-            continue;
-        }
-        CASTELLO_CO_TRY(
-            templates, seeTemplates(site->providers.value(key), provider.templateVm, stop));
-        for (const auto &[vm, content] : std::as_const(templates)) {
-            world->templates.append({vm.host,
-                vm.vmid,
-                vm.name,
-                vm.isTemplate,
-                content ? content->storages : QStringList()});
-        }
-        site->templates.insert(key, templates);
-    }
-    co_return {};
+    vms = kept;
 }
 
 } // namespace
 
-Async<ObservedWorld> observeWorld(SitePointer site, std::stop_token stop)
-{
-    return observeAgain(std::move(site), {}, std::move(stop));
-}
-
-Async<ObservedWorld> observeAgain(
+Async<ClusterPointer> observe(
     SitePointer site, std::optional<ObservedWorld> before, std::stop_token stop)
 {
     ObservedWorld world;
-    recallClones(*site);
-    if (!before) {
-        CASTELLO_CO_CHECK(learnCapabilities(site, stop));
-    }
-    const QList<ObservedVm> known = before ? before->vms : QList<ObservedVm>();
-    CASTELLO_CO_CHECK(observeProviders(site, known, &world, stop));
+    CASTELLO_CO_CHECK(observeProviders(site, before, &world, stop));
     if (site->isLab && site->providers.size() > 1) {
-        dropRepeated(*site, world.vms);
+        dropRepeated(site->castle, world.vms);
     }
-    site->markOwnClones(world.vms);
     if (before) {
         world.templates = before->templates;
         world.hasImage = before->hasImage;
         world.imagePaths = before->imagePaths;
-    } else {
-        CASTELLO_CO_CHECK(observeTemplates(site, &world, stop));
-        CASTELLO_CO_CHECK(observeImages(site, &world, stop));
     }
-    const Ownership ownership = classifyOwnership(site->castleId, site->castle.name, world.vms);
-    site->observedVms = ownership.ours;
-    site->machines = underLivingNames(machinesOf(site->castle), ownership);
-    site->knownVms = world.vms;
+    const auto cluster = std::make_shared<Cluster>(site, world);
     CASTELLO_CO_TRY(hasAccess, loadAccess(site, stop));
     world.areSecretsShared = areSecretsShared(*site);
-    if (hasAccess && !ownership.ours.isEmpty()) {
-        CASTELLO_CO_CHECK(observeMachines(site, &ownership, &world, stop));
+    if (hasAccess && !cluster->vms.isEmpty()) {
+        CASTELLO_CO_CHECK(observeMachines(cluster, &world, stop));
         if (world.isBootstrapped) {
-            CASTELLO_CO_CHECK(observeKubernetes(site, &world, stop));
+            CASTELLO_CO_CHECK(observeKubernetes(cluster, &world, stop));
         }
     }
-    CASTELLO_CO_CHECK(observeCutOffHosts(site, &world, stop));
+    CASTELLO_CO_CHECK(observeCutOffHosts(cluster, &world, stop));
     if (site->workloads) {
         world.gitOps = before && before->gitOps ? *before->gitOps : ObservedGitOps();
         CASTELLO_CO_CHECK(
-            observeFluxParts(site, world.isKubernetesReachable, &*world.gitOps, stop));
+            observeFluxParts(cluster, world.isKubernetesReachable, &*world.gitOps, stop));
     }
-    co_return world;
+    if (world.vms != cluster->world.vms) { // by what their machines said
+        cluster->ownership = classifyOwnership(site->castleId, site->castle.name, world.vms);
+    }
+    cluster->world = world;
+    co_return cluster;
+}
+
+bool hasAssignedAddresses(const Castle &castle)
+{
+    return std::ranges::any_of(castle.groups, [&castle](const Group &group) {
+        return std::ranges::any_of(kindsOf(castle, group),
+            [](const ProviderKind *kind) { return kind->platform.assignsAddresses; });
+    });
+}
+
+Async<ClusterPointer> locate(SitePointer site, std::stop_token stop)
+{
+    ObservedWorld world;
+    if (hasAssignedAddresses(site->castle)) {
+        CASTELLO_CO_CHECK(observeProviders(site, {}, &world, stop));
+    }
+    co_return std::make_shared<Cluster>(site, world);
 }
 
 } // namespace castello

@@ -2,24 +2,28 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 
-#include <memory>
 #include <stop_token>
 
 namespace castello {
 
 /// Looks at everything that matters to the castle: VMs first, then Talos and Kubernetes on the
 /// machines whose VMs are ours. The workloads repository is not looked at (fluxstate.h does).
-/// Changes nothing. Leaves our VMs in site->observedVms. Errors: those of the providers. A machine
-/// or cluster that does not answer is no error but an observation.
-[[nodiscard]] Async<ObservedWorld> observeWorld(std::shared_ptr<Site> site, std::stop_token stop);
+/// Changes nothing. Errors: those of the providers. A machine or cluster that does not answer is no
+/// error but an observation.
+///
+/// With `before`, for a display: two requests a provider however many VMs there are, and two more
+/// for each that the provider lists otherwise than then. What no list tells (descriptions, images)
+/// stays as it was: nothing is to be decided on this.
+[[nodiscard]] Async<ClusterPointer> observe(
+    SitePointer site, std::optional<ObservedWorld> before, std::stop_token stop);
 
-/// Looks again, for a display: with two requests a provider however many VMs there are, and two
-/// more for each that the provider lists otherwise than `before`. What no list tells (descriptions,
-/// images) stays as it was then: nothing is to be decided on this. Without `before` as
-/// observeWorld. Errors: as above.
-[[nodiscard]] Async<ObservedWorld> observeAgain(
-    std::shared_ptr<Site> site, std::optional<ObservedWorld> before, std::stop_token stop);
+/// Whether only its providers know where the castle's machines and its endpoint are.
+[[nodiscard]] bool hasAssignedAddresses(const Castle &castle);
+
+/// The way to the machines, for what talks to them without a plan. Providers are asked only where
+/// hasAssignedAddresses; then the site must have them. Errors: those of the providers.
+[[nodiscard]] Async<ClusterPointer> locate(SitePointer site, std::stop_token stop);
 
 } // namespace castello

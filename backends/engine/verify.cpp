@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/verify.h"
 
-#include "backends/providers/proxmox/orphanedvolumes.h"
+#include "backends/engine/site.h"
 
 #include <QCoreApplication>
 
@@ -21,7 +21,7 @@ QString objectionTo(const Verification &found, Plan::Purpose purpose)
 {
     if (!found.leftovers.isEmpty()) {
         return Text::tr("the machines are gone, but what is listed above is still there.") + u' '
-            + adviceOnLeftVolumes();
+            + found.advice;
     }
     if (found.now.plan.isEmpty()) {
         return {};
@@ -43,13 +43,16 @@ bool isAtAgreedPlace(const Step &step, const Step &agreed)
 
 } // namespace
 
-Async<Verification> verifyRun(std::shared_ptr<Site> site, Plan done, std::stop_token stop)
+Async<Verification> verifyRun(SitePointer site, Plan done, std::stop_token stop)
 {
     Verification found;
     CASTELLO_CO_TRY(now, makePlan(site, done.purpose, stop));
     found.now = now;
-    CASTELLO_CO_TRY(leftovers, findLeftovers(site, done, stop));
-    found.leftovers = leftovers;
+    for (const auto &provider : site->providers) {
+        CASTELLO_CO_TRY(left, provider->findLeftovers(done, stop));
+        found.leftovers += left.things;
+        found.advice = left.advice.isEmpty() ? found.advice : left.advice;
+    }
     found.objection = objectionTo(found, done.purpose);
     co_return found;
 }
@@ -75,7 +78,8 @@ bool staysWithin(const Plan &plan, const Plan &agreed)
         && std::ranges::all_of(plan.steps, [&agreed](const Step &step) {
                const Step *known = agreed.findStep(step.id);
                return known != nullptr && known->machine == step.machine
-                   && isAtAgreedPlace(step, *known) && known->vmid == step.vmid;
+                   && isAtAgreedPlace(step, *known)
+                   && (known->vm == step.vm || known->vm.isEmpty() /* assigned since */);
            });
 }
 

@@ -11,15 +11,15 @@ struct Verification
 {
     PlannedWorld now; ///< what is there, and the plan that deploys or destroys again
     QStringList leftovers; ///< of destroyed machines: one translated line each
+    QString advice {}; ///< what to know before they are removed
     /// Why the run was not enough, translated, with what to do; empty when all is well.
     QString objection;
     [[nodiscard]] bool isGood() const { return objection.isEmpty(); }
 };
 
-/// Reads back. A run is good when a second plan is empty and of what it destroyed no disk,
-/// cloud-init volume or pool member is left. Errors: as makePlan and findLeftovers.
-[[nodiscard]] Async<Verification> verifyRun(
-    std::shared_ptr<Site> site, Plan done, std::stop_token stop);
+/// Reads back. A run is good when a second plan is empty and of what it destroyed nothing is left.
+/// Errors: as makePlan and findLeftovers.
+[[nodiscard]] Async<Verification> verifyRun(SitePointer site, Plan done, std::stop_token stop);
 
 /// Whether a plan does nothing that another, which a person agreed to, does not, and leads to the
 /// same values: some of its steps may have become needless meanwhile, as when machines went on

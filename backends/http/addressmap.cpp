@@ -2,10 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/addressmap.h"
 
+#include <QCoreApplication>
+
 namespace castello {
 
 Async<SocketAddress> DirectAddressMap::resolve(SocketAddress address, std::stop_token) const
 {
+    if (address.host.isEmpty()) {
+        co_return failure(ErrorCode::Unreachable,
+            QCoreApplication::translate("castello::Http", "it has no address yet"));
+    }
     co_return address;
 }
 

@@ -35,7 +35,7 @@ public:
         = 0;
 };
 
-/// Dials what is written.
+/// Dials what is written, and nothing where nothing is.
 class DirectAddressMap : public AddressMap
 {
 public:

@@ -110,7 +110,8 @@ Async<ServerLook> lookAtServer(SocketAddress endpoint,
     TlsTrust trust,
     std::shared_ptr<const AddressMap> addresses,
     std::chrono::milliseconds patience,
-    std::stop_token stop)
+    std::stop_token stop,
+    quint16 usualPort)
 {
     const auto configuration = tlsConfiguration(trust);
     if (!configuration) {
@@ -145,13 +146,15 @@ Async<ServerLook> lookAtServer(SocketAddress endpoint,
     const bool isConnected = handshake.socket().error() == QAbstractSocket::SslHandshakeFailedError
         || handshake.socket().error() == QAbstractSocket::RemoteHostClosedError;
     co_return failure(ErrorCode::Unreachable,
-        (isConnected
-                ? Tls::tr("%1, port %2, does not speak HTTPS; Proxmox's interface is usually at "
-                          "port 8006.")
-                : Tls::tr("%1, port %2, could not be reached; check the address and that the "
-                          "server runs."))
-            .arg(endpoint.host)
-            .arg(endpoint.port),
+        isConnected
+            ? Tls::tr("%1, port %2, does not speak HTTPS; the usual port is %3.")
+                  .arg(endpoint.host)
+                  .arg(endpoint.port)
+                  .arg(usualPort)
+            : Tls::tr(
+                  "%1, port %2, could not be reached; check the address and that the server runs.")
+                  .arg(endpoint.host)
+                  .arg(endpoint.port),
         handshake.socket().errorString());
 }
 

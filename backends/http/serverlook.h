@@ -28,7 +28,8 @@ struct ServerLook
 
 /// Opens TLS to an endpoint and closes it again; no request and no credential is sent, whatever the
 /// certificate. Judged by `trust`, which a pin makes stricter or another: pass the default one to
-/// learn whether this computer's authorities know the server.
+/// learn whether this computer's authorities know the server. `usualPort` is suggested where no TLS
+/// is spoken.
 ///
 /// Errors: Unreachable (no connection or no TLS), Timeout, Cancelled, InvalidInput (the trust
 /// cannot be read).
@@ -36,6 +37,7 @@ struct ServerLook
     TlsTrust trust,
     std::shared_ptr<const AddressMap> addresses,
     std::chrono::milliseconds patience,
-    std::stop_token stop);
+    std::stop_token stop,
+    quint16 usualPort = 443);
 
 } // namespace castello

@@ -3,7 +3,6 @@
 #include "backends/imagefactory/imagefactory.h"
 
 #include "backends/http/fetching.h"
-#include "model/generate/talos/schematic.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -152,26 +151,26 @@ Async<void> ImageFactory::registerSchematic(QByteArray yaml, QString id, std::st
     return sendSchematic(m_http, std::move(request), std::move(id), std::move(stop));
 }
 
-QUrl ImageFactory::imageUrl(const QString &id, const QString &version, ImagePath way) const
+QUrl ImageFactory::imageUrl(const QString &id, const QString &version, const QString &file) const
 {
     QUrl url(m_base);
-    url.setPath(imagePath(id, version, way));
+    url.setPath(u"/image/%1/%2/%3"_s.arg(id, version, file));
     return url;
 }
 
 Async<void> ImageFactory::warmImage(
-    QString id, QString version, ImagePath way, std::stop_token stop) const
+    QString id, QString version, QString file, std::stop_token stop) const
 {
     HttpRequest request {
-        "HEAD", imageUrl(id, version, way).path(QUrl::FullyEncoded).toLatin1(), {}, {}, {}};
+        "HEAD", imageUrl(id, version, file).path(QUrl::FullyEncoded).toLatin1(), {}, {}, {}};
     return askForImage(m_http, std::move(request), std::move(stop));
 }
 
 Async<void> ImageFactory::fetchImage(
-    QString id, QString version, ImagePath way, HttpFile target, std::stop_token stop) const
+    QString id, QString version, QString file, HttpFile target, std::stop_token stop) const
 {
     return saveImage(
-        m_http, m_addresses, imageUrl(id, version, way), std::move(target), std::move(stop));
+        m_http, m_addresses, imageUrl(id, version, file), std::move(target), std::move(stop));
 }
 
 } // namespace castello

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "backends/http/httpclient.h"
-#include "model/castle/castle.h"
 
 namespace castello {
 
@@ -34,20 +33,22 @@ public:
     [[nodiscard]] Async<void> registerSchematic(
         QByteArray yaml, QString id, std::stop_token stop) const;
 
-    /// Where Proxmox fetches the nocloud image (amd64): a disk or an ISO. `version` with its `v`.
-    [[nodiscard]] QUrl imageUrl(const QString &id, const QString &version, ImagePath way) const;
+    /// Where an image is fetched; `file` names platform, architecture and format:
+    /// `aws-amd64.raw.xz`. `version` with its `v`.
+    [[nodiscard]] QUrl imageUrl(
+        const QString &id, const QString &version, const QString &file) const;
 
     /// Has the image built, which can take minutes, so that the download after it does not time
     /// out. Errors: NotFound (no such schematic or version), Timeout, those of HttpClient::send.
     /// HEAD
     [[nodiscard]] Async<void> warmImage(
-        QString id, QString version, ImagePath way, std::stop_token stop) const;
+        QString id, QString version, QString file, std::stop_token stop) const;
 
     /// Fetches the image into a file, from the cache that the factory points to if it does. What
     /// is there is overwritten, and incomplete after an error. Errors: as warmImage; InvalidInput
     /// (the file cannot be written). GET
     [[nodiscard]] Async<void> fetchImage(
-        QString id, QString version, ImagePath way, HttpFile target, std::stop_token stop) const;
+        QString id, QString version, QString file, HttpFile target, std::stop_token stop) const;
 
 private:
     QUrl m_base;

@@ -149,12 +149,6 @@ Async<std::optional<KubernetesNode>> KubernetesClient::kubernetesNode(
     return readOne({m_http, m_patience}, name, stop);
 }
 
-Async<QList<KubernetesPod>> KubernetesClient::podsOn(
-    QString kubernetesNode, std::stop_token stop) const
-{
-    return listPodsOn({m_http, m_patience}, kubernetesNode, stop);
-}
-
 Async<void> KubernetesClient::cordon(QString kubernetesNode, std::stop_token stop) const
 {
     return patchObject({m_http, m_patience}, kubernetesNode, cordonPatch(true), stop);

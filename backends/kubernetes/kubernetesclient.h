@@ -39,8 +39,6 @@ public:
     /// Nothing when there is none of that name.
     [[nodiscard]] Async<std::optional<KubernetesNode>> kubernetesNode(
         QString name, std::stop_token stop) const;
-    [[nodiscard]] Async<QList<KubernetesPod>> podsOn(
-        QString kubernetesNode, std::stop_token stop) const;
 
     /// No new pods there; marked as ours, so that it can be taken back.
     [[nodiscard]] Async<void> cordon(QString kubernetesNode, std::stop_token stop) const;

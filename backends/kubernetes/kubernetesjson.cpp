@@ -3,6 +3,7 @@
 #include "backends/kubernetes/kubernetesjson.h"
 
 #include "backends/kubernetes/kubernetesobjects.h"
+#include "model/providers/talosplatform.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -100,6 +101,7 @@ KubernetesNode toKubernetesNode(const QJsonObject &object)
             result.addresses.append(*address);
         }
     }
+    result.labelledAs = QUuid::fromString(meta["labels"_L1][kMachineLabel].toString());
     static constexpr auto kRole = "node-role.kubernetes.io/"_L1;
     for (const QString &label : meta["labels"_L1].toObject().keys()) {
         if (label.startsWith(kRole)) {

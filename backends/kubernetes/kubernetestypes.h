@@ -22,6 +22,7 @@ struct KubernetesNode
     QString kubeletVersion; ///< `v1.36.2`
     QUuid systemUuid; ///< the SMBIOS UUID of its machine; null where the kubelet does not tell it
     bool isCordonedByUs = false; ///< KubernetesClient::cordon did it, no person
+    QUuid labelledAs {}; ///< kMachineLabel; null = it has none
     friend bool operator==(const KubernetesNode &, const KubernetesNode &) = default;
 };
 

@@ -24,27 +24,6 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(castello::Journal)
 };
 
-QString stateName(StepState state)
-{
-    switch (state) {
-    case StepState::Waiting:
-        return u"waiting"_s;
-    case StepState::Running:
-        return u"running"_s;
-    case StepState::Succeeded:
-        return u"succeeded"_s;
-    case StepState::Failed:
-        return u"failed"_s;
-    case StepState::Cancelled:
-        return u"cancelled"_s;
-    case StepState::Blocked:
-        return u"blocked"_s;
-    case StepState::Skipped:
-        return u"skipped"_s;
-    }
-    Q_UNREACHABLE_RETURN({});
-}
-
 } // namespace
 
 Journal::Journal(const QString &folder, const Clock *clock)
@@ -132,8 +111,7 @@ void Journal::replay(const QJsonObject &line)
                                                              : Plan::Purpose::Deploy;
     } else if (event == "fact"_L1) {
         m_facts.insert({step, line.value("key"_L1).toString()}, line.value("value"_L1).toString());
-    } else if (event == "step-ends"_L1
-        && line.value("state"_L1) == stateName(StepState::Succeeded)) {
+    } else if (event == "step-ends"_L1 && line.value("state"_L1) == nameOf(StepState::Succeeded)) {
         m_facts.removeIf([&step](const auto &fact) { return fact.key().first == step; });
     } else if (event == "run-ends"_L1 && line.value("complete"_L1).toBool()) {
         m_isUnfinished = false;
@@ -187,7 +165,7 @@ Result<void> Journal::endStep(const StepId &step, StepState state, const QString
 {
     return write({{u"event"_s, u"step-ends"_s},
         {u"step"_s, step},
-        {u"state"_s, stateName(state)},
+        {u"state"_s, nameOf(state)},
         {u"message"_s, message}});
 }
 

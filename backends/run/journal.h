@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/async/clock.h"
+#include "backends/providers/stepnotes.h"
 #include "backends/run/durablefile.h"
 #include "model/plan/runevent.h"
 
@@ -14,18 +15,9 @@
 
 namespace castello {
 
-/// Something that a step remembered and that no later success made obsolete.
-struct JournalFact
-{
-    StepId step;
-    QString key;
-    QString value;
-    friend bool operator==(const JournalFact &, const JournalFact &) = default;
-};
-
 /// What was begun and what came of it, so that a run that a crash ended can be continued: JSON
 /// lines in `journal.jsonl` of a castle's own folder, each on the disk before the next outside
-/// call. Finished runs are moved to `history/`. Holds UPIDs and VMIDs, never a secret.
+/// call. Finished runs are moved to `history/`. Holds ids of tasks and VMs, never a secret.
 ///
 /// Only one run of a castle at a time: the journal holds a lock file for as long as it lives; the
 /// lock of a process that died is taken over.

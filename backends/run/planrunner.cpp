@@ -58,7 +58,7 @@ struct Run
 };
 
 /// The part of the run that one step sees.
-class Context : public StepContext
+class Context : public StepNotes
 {
 public:
     Context(std::shared_ptr<Run> run, const StepId &step)

@@ -89,10 +89,6 @@ public:
 
     /// The administrator's kubeconfig, YAML; control planes only.
     [[nodiscard]] virtual Async<Secret> kubeconfig(std::stop_token stop) const = 0;
-    /// Wipes the machine. Graceful: cordons, drains and leaves etcd first (never for the last
-    /// control plane).
-    [[nodiscard]] virtual Async<void> reset(bool graceful, bool reboot, std::stop_token stop) const
-        = 0;
     /// Wipes what the system disk keeps besides the machine's config, etcd's data among it, and
     /// starts the machine anew. Data disks stay as they are. Nobody is asked to take over.
     [[nodiscard]] virtual Async<void> wipeEphemeral(std::stop_token stop) const = 0;

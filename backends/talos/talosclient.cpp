@@ -339,19 +339,6 @@ Async<Secret> TalosClient::kubeconfig(std::stop_token stop) const
     return fetchKubeconfig(m_connection, stop);
 }
 
-Async<void> TalosClient::reset(bool graceful, bool reboot, std::stop_token stop) const
-{
-    machine::ResetRequest request;
-    request.setGraceful(graceful);
-    request.setReboot(reboot);
-    return call(m_connection,
-        Effect::Changes,
-        &Machine::Reset,
-        request,
-        nothing<machine::ResetResponse>,
-        stop);
-}
-
 Async<void> TalosClient::wipeEphemeral(std::stop_token stop) const
 {
     machine::ResetPartitionSpec ephemeral;

@@ -51,8 +51,6 @@ public:
     [[nodiscard]] Async<void> uploadEtcd(GivePiece give, std::stop_token stop) const override;
     [[nodiscard]] Async<BootstrapOutcome> restoreEtcd(std::stop_token stop) const override;
     [[nodiscard]] Async<Secret> kubeconfig(std::stop_token stop) const override;
-    [[nodiscard]] Async<void> reset(
-        bool graceful, bool reboot, std::stop_token stop) const override;
     [[nodiscard]] Async<void> wipeEphemeral(std::stop_token stop) const override;
 
 private:

@@ -3,13 +3,17 @@
 target_sources(castello_model PRIVATE
     addressuse.cpp
     castle.cpp
+    castlegrammar.cpp
     castlereader.cpp
     corrections.cpp
-    dualstack.cpp
     cursor.cpp
+    dualstack.cpp
     foreignaddresses.cpp
+    leafwriter.cpp
     lifetime.cpp
     machine.cpp
     nearestkey.cpp
+    providerkeys.cpp
     talosrelease.cpp
+    valueforms.cpp
 )

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/castle.h"
 
+#include "model/providers/providerkind.h"
+
 #include <algorithm>
 
 namespace castello {
@@ -46,7 +48,7 @@ QList<HostRef> Castle::hosts() const
         }
     };
     for (const auto &[key, provider] : providers.asKeyValueRange()) {
-        for (const QString &host : provider.hosts) {
+        for (const QString &host : hostsOf(provider)) {
             add({key, host});
         }
     }

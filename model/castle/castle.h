@@ -6,6 +6,7 @@
 #include "model/castle/lifetime.h"
 #include "model/net/addressrange.h"
 #include "model/net/cidr.h"
+#include "model/providers/settings.h"
 #include "model/yaml/yamlvalue.h"
 
 #include <QList>
@@ -96,51 +97,9 @@ struct Network
     QList<IpAddress> dns;
     QStringList ntp; ///< host names or addresses; empty = Talos's default
     std::optional<AddressRange> dhcpRange; ///< where our addresses must not be
-    std::optional<int> vlan; ///< 1 to 4094: its tag on the bridge; none = untagged
+    std::optional<int> vlan; ///< 1 to 4094: its tag on the wire; none = untagged
     std::optional<int> mtu; ///< bytes; none = 1500
     friend bool operator==(const Network &, const Network &) = default;
-};
-
-enum class ProviderType { Proxmox };
-
-/// How machines come by their system disk where no template is named.
-enum class ImagePath {
-    Auto, ///< imported where the image storage takes disk images, else installed from the ISO
-    Import, ///< the disk is a copy of the image
-    Iso, ///< an empty disk, onto which Talos installs itself from the ISO
-};
-
-/// Who brings an image onto the storage.
-enum class ImageTransfer {
-    Auto, ///< the host, where the token may have it do so; else this computer
-    Download, ///< the host fetches it
-    Upload, ///< this computer fetches it and sends it there
-};
-
-/// One place where machines can live.
-struct Provider
-{
-    ProviderType type = ProviderType::Proxmox;
-    QString url; ///< https://HOST:8006
-    QString
-        fingerprint; ///< pinned SHA-256 of the server certificate, `AA:BB:…`; empty = system CAs
-    /// Certificate of the authority that signed the server's: PEM, or its base64 alone; goes before
-    /// the fingerprint, and outlives it: Proxmox renews a server's certificate by itself.
-    QString authority;
-    QString credentials; ///< name of an entry in the key store
-    QString pool;
-    QString diskStorage;
-    QString imageStorage;
-    QMap<QString, QString> bridges; ///< network key → bridge
-    QStringList hosts; ///< that the castle may use, besides those that groups name
-    /// Name or VMID of a template that machines are cloned from, on each host that is used; empty =
-    /// they get their disks from an image.
-    QString templateVm;
-    /// Whether a clone holds only what differs from the template; unset = where its storage can.
-    std::optional<bool> linkedClone;
-    ImagePath image = ImagePath::Auto;
-    ImageTransfer imageTransfer = ImageTransfer::Auto;
-    friend bool operator==(const Provider &, const Provider &) = default;
 };
 
 /// `home/pve`: a host of a provider.
@@ -152,21 +111,10 @@ struct HostRef
     friend auto operator<=>(const HostRef &, const HostRef &) = default;
 };
 
-/// First and last VMID, both included.
-struct VmidRange
-{
-    int first = 0;
-    int last = 0;
-    [[nodiscard]] bool contains(int vmid) const { return vmid >= first && vmid <= last; }
-    friend bool operator==(const VmidRange &, const VmidRange &) = default;
-};
-
-/// What a VM is made of besides its disks and cards. One more value here takes five more places:
-/// HACKING.md names them.
-struct Hardware
+/// What a VM is made of besides its disks and cards.
+struct Hardware : ProviderOptions
 {
     int cores = 0; ///< 0 = not known
-    QString cpuType {}; ///< as Proxmox calls it; empty = what Talos runs on everywhere
     Mebibytes memory {};
     friend bool operator==(const Hardware &, const Hardware &) = default;
 };
@@ -195,7 +143,6 @@ struct Group : Hardware
     int count = 0;
     QList<HostRef> hosts; ///< machines go round-robin over them
     QMap<QString, AddressRange> addresses; ///< network key → range
-    VmidRange vmids;
     Mebibytes systemDisk;
     QMap<QString, Mebibytes> dataDisks; ///< user volume name → size
     QMap<QString, QString> labels; ///< of the Kubernetes nodes
@@ -302,7 +249,7 @@ struct Castle
     Versions versions;
     ClusterSettings cluster;
     QMap<QString, Network> networks;
-    QMap<QString, Provider> providers;
+    QMap<QString, ProviderSettings> providers;
     QList<Group> groups; ///< in the document's order
     Components components;
     QMap<QString, App> apps; ///< by name, which is their namespace too

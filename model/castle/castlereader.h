@@ -19,13 +19,4 @@ struct CastleReading
 /// Rules: api-version, bad-value, missing-key, out-of-range, unknown-key, unsupported, wrong-type.
 [[nodiscard]] CastleReading readCastle(const YamlValue &document);
 
-/// The keys of one section, so that the schema can be held against the reader.
-struct CastleSection
-{
-    QString path; ///< `groups.*`, where * is any name; empty for the document itself
-    QStringList required;
-    QStringList optional; ///< also keys that are known but not supported yet
-};
-[[nodiscard]] QList<CastleSection> castleSections();
-
 } // namespace castello

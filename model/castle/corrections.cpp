@@ -4,7 +4,7 @@
 
 #include <QRegularExpression>
 
-namespace castello::reading {
+namespace castello::grammar {
 
 namespace {
 
@@ -51,4 +51,4 @@ QString correctionOf<AddressRange>(const QString &text)
     });
 }
 
-} // namespace castello::reading
+} // namespace castello::grammar

@@ -6,7 +6,7 @@
 #include "model/castle/cursor.h"
 #include "model/net/addressrange.h"
 
-namespace castello::reading {
+namespace castello::grammar {
 
 /// `8GB`, `8G` and `8Gi` mean 8GiB to whoever writes them for a machine.
 template <>
@@ -16,4 +16,4 @@ QString correctionOf<Mebibytes>(const QString &text);
 template <>
 QString correctionOf<AddressRange>(const QString &text);
 
-} // namespace castello::reading
+} // namespace castello::grammar

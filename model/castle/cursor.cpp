@@ -8,7 +8,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-namespace castello::reading {
+namespace castello::grammar {
 
 namespace {
 
@@ -32,15 +32,22 @@ Cursor::Cursor(
     , m_findings(findings)
 { }
 
+Cursor Cursor::below(const YamlValue &value, const QString &key, TextPosition at) const
+{
+    Cursor cursor(value, childYamlPath(m_path, key), at, m_findings);
+    cursor.m_document = m_document;
+    return cursor;
+}
+
 Cursor Cursor::child(const YamlValue::Entry &entry) const
 {
-    return {entry.value, childYamlPath(m_path, entry.key), entry.keyPosition, m_findings};
+    return below(entry.value, entry.key, entry.keyPosition);
 }
 
 Cursor Cursor::item(qsizetype index) const
 {
     const YamlValue &value = m_value.items().at(index);
-    return {value, childYamlPath(m_path, QString::number(index)), value.position(), m_findings};
+    return below(value, QString::number(index), value.position());
 }
 
 void Cursor::report(
@@ -205,4 +212,4 @@ void reportMissingKey(const Cursor &cursor, const QString &key)
             : CursorText::tr("“%1” lacks the key “%2”").arg(cursor.path(), key));
 }
 
-} // namespace castello::reading
+} // namespace castello::grammar

@@ -13,11 +13,11 @@
 #include <optional>
 #include <span>
 
-/// The tools with which castlereader.cpp turns a parsed document into a castle: a cursor that knows
-/// where it stands, and tables of fields. Every `read` reports what is wrong and returns whether
-/// the target was set; it goes on after a finding, so that all of them are found.
+/// The reading half of the grammar (fields.h): a cursor that knows where it stands. Every `read`
+/// reports what is wrong and returns whether the target was set; it goes on after a finding, so
+/// that all of them are found.
 
-namespace castello::reading {
+namespace castello::grammar {
 
 /// A value of the document, its path, and the list that findings go to.
 class Cursor
@@ -29,6 +29,8 @@ public:
         QList<Diagnostic> &findings);
 
     [[nodiscard]] const YamlValue &value() const { return m_value; }
+    /// The value that the first cursor began at.
+    [[nodiscard]] const YamlValue &document() const { return *m_document; }
     [[nodiscard]] const QString &path() const { return m_path; }
     [[nodiscard]] QList<Diagnostic> &findings() const { return m_findings; }
     [[nodiscard]] Cursor child(const YamlValue::Entry &entry) const;
@@ -51,21 +53,13 @@ public:
     [[nodiscard]] std::optional<QString> expectScalar() const;
 
 private:
+    [[nodiscard]] Cursor below(const YamlValue &value, const QString &key, TextPosition at) const;
+
     const YamlValue &m_value;
+    const YamlValue *m_document = &m_value;
     QString m_path;
     TextPosition m_keyPosition;
     QList<Diagnostic> &m_findings;
-};
-
-enum class Presence { Required, Optional };
-
-/// One key of a section and how its value gets into the target.
-template <class T>
-struct Field
-{
-    QStringView key;
-    Presence presence;
-    bool (*read)(const Cursor &, T &);
 };
 
 template <class T>
@@ -173,38 +167,4 @@ template <class T>
     return isGood;
 }
 
-template <class T>
-[[nodiscard]] QStringList keysOf(std::span<const Field<T>> fields)
-{
-    QStringList keys;
-    for (const Field<T> &field : fields) {
-        keys.append(field.key.toString());
-    }
-    return keys;
-}
-
-/// A section: every key is known, every required one is there.
-template <class T>
-[[nodiscard]] bool readFields(const Cursor &cursor, std::span<const Field<T>> fields, T &target)
-{
-    if (!cursor.expectMapping()) {
-        return false;
-    }
-    bool isGood = true;
-    for (const YamlValue::Entry &entry : cursor.value().entries()) {
-        const auto it = std::ranges::find(fields, QStringView(entry.key), &Field<T>::key);
-        if (it == fields.end()) {
-            reportUnknownKey(cursor.child(entry), keysOf(fields));
-        }
-        isGood = it != fields.end() && it->read(cursor.child(entry), target) && isGood;
-    }
-    for (const Field<T> &field : fields) {
-        if (field.presence == Presence::Required && !cursor.value().find(field.key)) {
-            reportMissingKey(cursor, field.key.toString());
-            isGood = false;
-        }
-    }
-    return isGood;
-}
-
-} // namespace castello::reading
+} // namespace castello::grammar

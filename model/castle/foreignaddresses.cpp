@@ -3,6 +3,7 @@
 #include "model/castle/foreignaddresses.h"
 
 #include "model/castle/dualstack.h"
+#include "model/providers/providerkind.h"
 
 #include <QCoreApplication>
 #include <QUrl>
@@ -139,9 +140,9 @@ QList<ForeignAddress> foreignAddresses(const Castle &castle)
 {
     Owners owners(castle);
     for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
-        owners.add(hostIn(provider.url),
-            {u"providers"_s, key, u"url"_s},
-            ForeignAddressText::tr("the Proxmox server of “%1”").arg(key));
+        if (const QString owner = kindOf(provider).words().server; !owner.isEmpty()) {
+            owners.add(hostIn(serverOf(provider)), {u"providers"_s, key, u"url"_s}, owner.arg(key));
+        }
     }
     for (const auto &[key, network] : castle.networks.asKeyValueRange()) {
         addServersOf(key, network, owners);

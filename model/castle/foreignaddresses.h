@@ -11,10 +11,10 @@ struct ForeignAddress
 {
     IpAddress address;
     QStringList path; ///< in the document, where it is named
-    QString owner; ///< translated: “the Proxmox server of “home””
+    QString owner; ///< translated: “a Git server”
 };
 
-/// Every server that the castle names by its address: Proxmox, name and time servers, registries,
+/// Every server that the castle names by its address: providers, name and time servers, registries,
 /// repositories, keys for disks. Each address once; those of gateways are in addressUses. Names are
 /// not looked up.
 [[nodiscard]] QList<ForeignAddress> foreignAddresses(const Castle &castle);

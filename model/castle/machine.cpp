@@ -4,6 +4,7 @@
 
 #include "model/castle/dualstack.h"
 #include "model/castle/groupnetworks.h"
+#include "model/providers/providerkind.h"
 
 #include <algorithm>
 
@@ -77,10 +78,11 @@ QList<Machine> machinesOf(const Castle &castle)
             machine.ordinal = ordinal;
             machine.role = group.role;
             machine.host = *host;
-            machine.preferredVmid = group.vmids.first + ordinal - 1;
-            machine.vmids = group.vmids;
+            const ProviderKind &kind = kindAt(castle, *host);
+            machine.preferredId = kind.preferredId(group, ordinal);
             QList<int> cards;
-            for (const QString &network : networks) {
+            for (const QString &network :
+                kind.platform.assignsAddresses ? QStringList() : networks) {
                 if (const auto address = group.addresses.value(network).at(quint64(ordinal - 1))) {
                     int card = cardNumber(network, machine.interfaces.isEmpty());
                     while (cards.contains(card)) { // two names of one checksum

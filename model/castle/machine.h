@@ -10,7 +10,7 @@
 namespace castello {
 
 /// A machine's identity: castle id, group id and ordinal, hashed. Stands in SMBIOS, in the VM's
-/// description and behind its tag; names and VMIDs are never identity.
+/// description and behind its tag; names and ids of VMs are never identity.
 struct MachineId
 {
     QUuid uuid;
@@ -38,10 +38,9 @@ struct Machine : Hardware
     int ordinal = 1; ///< from 1
     MachineRole role = MachineRole::Worker;
     HostRef host;
-    int preferredVmid = 0; ///< the ordinal's place in the group's range
-    VmidRange vmids;
+    QString preferredId; ///< of its VM; empty where the provider assigns it
     /// The first one is on the network of the cluster's endpoint, by which machines reach each
-    /// other.
+    /// other. None where the provider assigns addresses.
     QList<MachineInterface> interfaces;
     Mebibytes systemDisk;
     QMap<QString, Mebibytes> dataDisks;

@@ -8,10 +8,10 @@ target_sources(castello_model PRIVATE
     connecting.cpp
     counting.cpp
     freeplaces.cpp
-    importing.cpp
     itempath.cpp
     castlewriter.cpp
     newcastle.cpp
+    operators.cpp
     placing.cpp
     removing.cpp
     rename.cpp

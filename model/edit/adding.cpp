@@ -129,7 +129,7 @@ Result<AddedService> duplicateGroup(Castle &castle, const Group &original)
     group = original;
     group.key = fresh.key;
     group.id = fresh.id;
-    group.vmids = freeVmids(castle, std::max(original.count, usualVmidCount(original.role)));
+    fitToProviders(castle, group, GroupEdit::Added);
     group.addresses.clear();
     for (const QString &network : original.addresses.keys()) {
         if (auto connected = connect(castle, group, network); !connected) {

@@ -5,6 +5,7 @@
 #include "model/castle/addressuse.h"
 #include "model/castle/groupnetworks.h"
 #include "model/edit/freeplaces.h"
+#include "model/providers/providerkind.h"
 
 #include <QCoreApplication>
 
@@ -23,7 +24,6 @@ struct Text
 
 constexpr int kUsualCount = 3; ///< etcd bears the loss of one
 constexpr Mebibytes kUsualLonghornDisk = Mebibytes::fromGibibytes(100);
-const QString kUsualBridge = u"vmbr0"_s; ///< the one that Proxmox's installer makes
 
 QStringList hostNames(const Castle &castle, const QString &provider)
 {
@@ -52,45 +52,11 @@ const Group *firstOfRole(const Castle &castle, MachineRole role)
     return it == castle.groups.end() ? nullptr : &*it;
 }
 
-/// An address that stands for a server of a person's own, and that nothing in the castle has.
-QString usualServer(const Castle &castle)
-{
-    IpAddress address = IpAddress::parse(u"192.168.1.10").value();
-    const QList<AddressUse> uses = addressUses(castle);
-    const auto hasIt = [&address](const AddressUse &use) {
-        return use.range.contains(address) && use.path.first() != u"networks";
-    };
-    for (qsizetype tries = 0; tries < uses.size(); ++tries) { // each of them is passed once
-        const auto use = std::ranges::find_if(uses, hasIt);
-        address = use == uses.end() ? address : use->range.last().advanced(1);
-    }
-    return address.toString();
-}
-
 } // namespace
-
-Provider usualProvider(const Castle &castle)
-{
-    Provider provider;
-    provider.url = u"https://%1:8006"_s.arg(usualServer(castle));
-    provider.credentials = u"proxmox"_s;
-    provider.pool = castle.name;
-    provider.diskStorage = u"local-lvm"_s;
-    provider.imageStorage = u"local"_s;
-    for (const QString &network : castle.networks.keys()) {
-        provider.bridges.insert(network, kUsualBridge);
-    }
-    return provider;
-}
 
 int usualAddressCount(MachineRole role)
 {
     return role == MachineRole::ControlPlane ? 5 : 25;
-}
-
-int usualVmidCount(MachineRole role)
-{
-    return role == MachineRole::ControlPlane ? 20 : 80;
 }
 
 Group *groupAt(Castle &castle, QStringView key)
@@ -106,11 +72,11 @@ HostRef addHost(Castle &castle, const QString &provider)
         key = castle.providers.isEmpty() ? u"home"_s : castle.providers.firstKey();
     }
     if (!castle.providers.contains(key)) {
-        castle.providers.insert(key, usualProvider(castle));
+        castle.providers.insert(key, usualKind().usualSettings(castle));
     }
     QStringList names = hostNames(castle, key);
-    names.append(freeName(u"pve"_s, names));
-    castle.providers[key].hosts = names;
+    names.append(freeName(kindOf(castle.providers[key]).usualHost, names));
+    hostsOf(castle.providers[key]) = names;
     return {key, names.last()};
 }
 
@@ -137,7 +103,7 @@ QString addGroup(Castle &castle, MachineRole role)
     group.id = group.key;
     group.role = role;
     group.count = kUsualCount;
-    group.vmids = freeVmids(castle, usualVmidCount(role));
+    fitToProviders(castle, group, GroupEdit::Added);
     group.cores = isControlPlane ? 2 : 4;
     group.memory = Mebibytes::fromGibibytes(isControlPlane ? 4 : 8);
     group.systemDisk = Mebibytes::fromGibibytes(isControlPlane ? 32 : 40);
@@ -161,12 +127,20 @@ Result<void> connect(Castle &castle, Group &group, const QString &network)
                 .arg(network));
     }
     group.addresses.insert(network, *range);
-    addBridges(castle, group);
+    connectProviders(castle, group);
     return {};
 }
 
-void addBridges(Castle &castle, const Group &group)
+void fitToProviders(const Castle &castle, Group &group, GroupEdit edit)
 {
+    for (const ProviderKind *kind : kindsOf(castle, group)) {
+        kind->fitGroup(castle, group, edit);
+    }
+}
+
+void connectProviders(Castle &castle, Group &group)
+{
+    fitToProviders(castle, group, GroupEdit::Placed);
     QList<HostRef> hosts = group.hosts;
     for (const MachineOverride &difference : group.overrides) {
         if (difference.host) {
@@ -176,8 +150,8 @@ void addBridges(Castle &castle, const Group &group)
     for (const HostRef &host : std::as_const(hosts)) {
         const auto provider = castle.providers.find(host.provider);
         for (const QString &network : group.addresses.keys()) {
-            if (provider != castle.providers.end() && !provider->bridges.contains(network)) {
-                provider->bridges.insert(network, kUsualBridge);
+            if (provider != castle.providers.end()) {
+                connectNetwork(*provider, network);
             }
         }
     }
@@ -190,7 +164,7 @@ void place(Castle &castle, Group &group, const HostRef &host)
         it->host.reset();
         it = *it == MachineOverride() ? group.overrides.erase(it) : std::next(it);
     }
-    addBridges(castle, group);
+    connectProviders(castle, group);
 }
 
 void setCount(Castle &castle, Group &group, int count)
@@ -203,9 +177,7 @@ void setCount(Castle &castle, Group &group, int count)
             group.addresses.insert(network, range.value_or(group.addresses.value(network)));
         }
     }
-    if (group.vmids.last - group.vmids.first + 1 < count) {
-        group.vmids = grownVmids(castle, group, count);
-    }
+    fitToProviders(castle, group, GroupEdit::Scaled);
 }
 
 void addEndpoint(Castle &castle)
@@ -274,7 +246,7 @@ void keepHosts(const Castle &before, Castle &after)
     const QList<HostRef> still = after.hosts();
     for (const HostRef &host : before.hosts()) {
         if (!still.contains(host) && after.providers.contains(host.provider)) {
-            after.providers[host.provider].hosts.append(host.host);
+            hostsOf(after.providers[host.provider]).append(host.host);
         }
     }
 }

@@ -4,6 +4,7 @@
 
 #include "model/base/error.h"
 #include "model/castle/castle.h"
+#include "model/providers/providerkind.h"
 
 /// What gestures and quick fixes do to a castle as a value; castlechange.h makes the edits of it.
 
@@ -16,15 +17,12 @@ inline constexpr QLatin1StringView kExampleGitHost("git.example.com");
 /// A web server with a page of its own, on port 8080.
 inline constexpr QLatin1StringView kFirstImage("docker.io/nginxinc/nginx-unprivileged:1.28-alpine");
 
-/// How many addresses or VMIDs a new group of this role gets, so that it can grow.
+/// How many addresses a new group of this role gets, so that it can grow.
 [[nodiscard]] int usualAddressCount(MachineRole role);
-[[nodiscard]] int usualVmidCount(MachineRole role);
 
 /// Null when there is none.
 [[nodiscard]] Group *groupAt(Castle &castle, QStringView key);
 
-/// What Proxmox's installer makes, at an address that stands for a person's own.
-[[nodiscard]] Provider usualProvider(const Castle &castle);
 /// A host with the next free name, at the provider or, when that is empty, the first one; a
 /// provider comes with it when there is none.
 HostRef addHost(Castle &castle, const QString &provider = {});
@@ -32,10 +30,13 @@ HostRef addHost(Castle &castle, const QString &provider = {});
 QString addNetwork(Castle &castle);
 /// Returns the key of a group of usual size that is nowhere yet.
 QString addGroup(Castle &castle, MachineRole role);
-/// A range for the group and a bridge at its providers. Errors: Conflict (no free addresses).
+/// A range for the group and the network's name at its providers. Errors: Conflict (no free
+/// addresses).
 [[nodiscard]] Result<void> connect(Castle &castle, Group &group, const QString &network);
-/// Bridges that the group's hosts lack.
-void addBridges(Castle &castle, const Group &group);
+/// ProviderKind::fitGroup, of every kind that it lives at.
+void fitToProviders(const Castle &castle, Group &group, GroupEdit edit);
+/// What the group and its providers lack of each other: its options, their names for its networks.
+void connectProviders(Castle &castle, Group &group);
 void place(Castle &castle, Group &group, const HostRef &host);
 /// Machines beyond the count lose their overrides; ranges grow when they must.
 void setCount(Castle &castle, Group &group, int count);

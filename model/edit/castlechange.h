@@ -9,8 +9,8 @@ namespace castello {
 
 /// The edits that make `after` of a document that reads as `before`, and touch nothing else. So a
 /// gesture or a quick fix is a function of castles, and the document follows. New groups, networks
-/// and providers are written as lines, what is smaller in braces. Precondition: the castles differ
-/// in what leaves.h tells only.
+/// and providers are written as lines, what is smaller in braces.
+/// Every key of the grammar is compared.
 [[nodiscard]] DocumentChange changeBetween(
     const QString &name, const Castle &before, const Castle &after);
 

@@ -14,10 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Source: Proxmox VE API, vmid of POST /nodes/{node}/qemu.
-constexpr int kLowestVmid = 100;
-constexpr int kHighestVmid = 999999999;
-constexpr int kFirstVmid = 400; ///< leaves the low ones to what people make by hand
 /// Where routers seldom hand out addresses, when the castle does not say where they do.
 constexpr int kUsualStart = 150;
 constexpr quint64 kUsualNetworkSize = 256;
@@ -160,17 +156,6 @@ QList<Gap> gapsOf(const Castle &castle, const QString &key)
     return preferredGaps(*network, gapsIn(network->cidr, takenIn(castle, key)));
 }
 
-bool meets(const VmidRange &range, const VmidRange &other)
-{
-    return range.first <= other.last && other.first <= range.last;
-}
-
-bool isFree(const Castle &castle, const VmidRange &range, const QString &exceptGroup)
-{
-    return std::ranges::none_of(castle.groups,
-        [&](const Group &group) { return group.key != exceptGroup && meets(group.vmids, range); });
-}
-
 } // namespace
 
 QString freeName(const QString &base, const QStringList &taken)
@@ -249,30 +234,6 @@ std::optional<AddressRange> grownRange(
         }
     }
     return freeRange(others, network, needed, needed);
-}
-
-VmidRange freeVmids(const Castle &castle, int count)
-{
-    QList<int> starts {kFirstVmid};
-    for (const Group &group : castle.groups) {
-        starts.append(group.vmids.last + 1);
-    }
-    std::ranges::sort(starts);
-    starts.append(kLowestVmid);
-    for (const int start : std::as_const(starts)) {
-        const VmidRange range {start, start + count - 1};
-        if (start >= kFirstVmid && range.last <= kHighestVmid && isFree(castle, range, {})) {
-            return range;
-        }
-    }
-    return {kLowestVmid, kLowestVmid + count - 1};
-}
-
-VmidRange grownVmids(const Castle &castle, const Group &group, int needed)
-{
-    const VmidRange longer {group.vmids.first, group.vmids.first + needed - 1};
-    const bool isPossible = longer.first >= kLowestVmid && longer.last <= kHighestVmid;
-    return isPossible && isFree(castle, longer, group.key) ? longer : freeVmids(castle, needed);
 }
 
 Cidr freeNetwork(const Castle &castle)

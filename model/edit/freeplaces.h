@@ -4,7 +4,7 @@
 
 #include "model/castle/castle.h"
 
-/// Where there is still room in a castle: names, addresses, VMIDs.
+/// Where there is still room in a castle: names, addresses.
 
 namespace castello {
 
@@ -30,9 +30,6 @@ namespace castello {
 /// a server that the castle only uses.
 [[nodiscard]] bool hasAddressesFor(
     const Castle &castle, const Group &group, const QString &network, int count);
-
-[[nodiscard]] VmidRange freeVmids(const Castle &castle, int count);
-[[nodiscard]] VmidRange grownVmids(const Castle &castle, const Group &group, int needed);
 
 /// The next private /24 that meets no network of the castle.
 [[nodiscard]] Cidr freeNetwork(const Castle &castle);

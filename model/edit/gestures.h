@@ -35,7 +35,7 @@ struct Addition
     QString path; ///< of the new item (model/edit/itempath.h)
 };
 
-/// Adds an item with the next free name, addresses and VMIDs; what it needs and is not there yet (a
+/// Adds an item with the next free name, addresses and ids; what it needs and is not there yet (a
 /// provider for a host, a version for Flux) comes with it. `target` is the item that it was dropped
 /// on: machines dropped on a host are placed there, dropped on a network are connected to it; empty
 /// = the background. With exactly one host or network in the castle, machines take it unasked.
@@ -44,7 +44,7 @@ struct Addition
     const Castle &castle, PaletteKind kind, const QString &target = {});
 
 /// Gives a group (of `item`, a group or one of its machines) a free range of addresses in a
-/// network, and its hosts' providers a bridge to it. Errors: InvalidInput, Conflict (is connected;
+/// network, and its hosts' providers a name for it. Errors: InvalidInput, Conflict (is connected;
 /// no free addresses).
 [[nodiscard]] Result<DocumentChange> connectToNetwork(
     const Castle &castle, const QString &item, const QString &network);
@@ -64,7 +64,7 @@ struct Addition
 /// `absent`, the last one lowers the count. Errors: InvalidInput (the castle itself cannot go).
 [[nodiscard]] Result<DocumentChange> removeItems(const Castle &castle, const QStringList &paths);
 
-/// A second group like this one (with free addresses and VMIDs), a second host, network.
+/// A second group like this one (with free addresses and ids), a second host, network.
 /// Errors: Conflict (there can be only one).
 [[nodiscard]] Result<Addition> duplicateItem(const Castle &castle, const QString &path);
 

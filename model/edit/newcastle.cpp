@@ -38,7 +38,8 @@ public:
 private:
     void open(const QStringList &path, qsizetype depth)
     {
-        if (depth == 0 && !m_text.isEmpty()) {
+        static const QStringList head {u"apiVersion"_s, u"kind"_s, u"metadata"_s};
+        if (depth == 0 && !head.contains(path.first())) {
             m_text += u'\n';
         }
         m_text += QString(depth * 2, u' ') + textYaml(path.at(depth)) + u':';
@@ -90,11 +91,6 @@ Versions usualVersions()
 
 QByteArray castleText(const Castle &castle)
 {
-    QString head = u"apiVersion: castello/v1\nkind: Castle\nmetadata:\n  name: %1\n"_s.arg(
-        textYaml(castle.name));
-    if (castle.id) {
-        head += u"  id: %1\n"_s.arg(castle.id->toString(QUuid::WithoutBraces));
-    }
     const QList<Leaf> leaves = leavesOf(castle);
     Lines lines;
     QStringList last;
@@ -107,7 +103,7 @@ QByteArray castleText(const Castle &castle)
         lines.add(path,
             path.last() == u"patches" ? inLines(leaf.yaml, path.size()) : bracesYaml(leaves, path));
     }
-    return (head + u'\n' + lines.text()).toUtf8();
+    return lines.text().toUtf8();
 }
 
 QByteArray newCastleText(const QString &name)

@@ -20,7 +20,7 @@ void placeMachine(Castle &castle, Group &group, int ordinal, const HostRef &host
     if (difference == MachineOverride()) {
         group.overrides.remove(ordinal);
     }
-    addBridges(castle, group);
+    connectProviders(castle, group);
 }
 
 } // namespace

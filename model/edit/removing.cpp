@@ -3,6 +3,7 @@
 #include "model/edit/alterations.h"
 #include "model/edit/castlechange.h"
 #include "model/edit/gestureparts.h"
+#include "model/providers/providerkind.h"
 
 #include <algorithm>
 
@@ -14,7 +15,7 @@ namespace {
 
 void removeHost(Castle &castle, const HostRef &host)
 {
-    castle.providers[host.provider].hosts.removeAll(host.host);
+    hostsOf(castle.providers[host.provider]).removeAll(host.host);
     for (Group &group : castle.groups) {
         group.hosts.removeAll(host);
         for (auto it = group.overrides.begin(); it != group.overrides.end();) {
@@ -66,8 +67,8 @@ void removeNetwork(Castle &castle, const QString &key)
     for (Group &group : castle.groups) {
         group.addresses.remove(key);
     }
-    for (Provider &provider : castle.providers) {
-        provider.bridges.remove(key);
+    for (ProviderSettings &provider : castle.providers) {
+        disconnectNetwork(provider, key);
     }
     const Endpoint &endpoint = castle.cluster.endpoint;
     const auto &address = endpoint.vip ? endpoint.vip : endpoint.address;
@@ -174,7 +175,7 @@ void keepOtherHosts(const Castle &before, Castle &after, const QStringList &path
     keepHosts(before, after);
     for (const QString &path : paths) {
         if (const auto host = hostAt(path); host && after.providers.contains(host->provider)) {
-            after.providers[host->provider].hosts.removeAll(host->host);
+            hostsOf(after.providers[host->provider]).removeAll(host->host);
         }
     }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/edit/rename.h"
 
+#include "model/providers/providerkind.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlscalar.h"
 
@@ -112,8 +113,9 @@ Result<Addition> renameNetwork(const Castle &castle, const QString &key, const Q
         }
     }
     for (auto it = castle.providers.cbegin(); it != castle.providers.cend(); ++it) {
-        if (it->bridges.contains(key)) {
-            edits.append({childYamlPath(providerPath(it.key()) + u".bridges"_s, key), {}, name});
+        if (!networkAt(*it, key).isEmpty()) {
+            const QString names = childYamlPath(providerPath(it.key()), kindOf(*it).networks->key);
+            edits.append({childYamlPath(names, key), {}, name});
         }
     }
     edits.append({networkPath(key), {}, name});
@@ -153,7 +155,7 @@ Result<Addition> renameHost(const Castle &castle, const HostRef &host, const QSt
     QList<PathEdit> edits = hostEdits(castle, [&](const HostRef &other) {
         return other == host ? std::optional(renamed) : std::nullopt;
     });
-    const qsizetype listed = castle.providers.value(host.provider).hosts.indexOf(host.host);
+    const qsizetype listed = hostsOf(castle.providers.value(host.provider)).indexOf(host.host);
     if (listed >= 0) {
         edits.append(
             {u"%1.hosts.%2"_s.arg(providerPath(host.provider)).arg(listed), yamlName(name)});

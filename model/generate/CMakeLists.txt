@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     cilium.cpp
+    generators.cpp
     storagemachines.cpp
 )
 add_subdirectory(flux)

@@ -9,6 +9,9 @@
 #include "model/generate/talos/talosdocument.h"
 #include "model/import/patchsecrets.h"
 #include "model/import/talosparts.h"
+#include "model/providers/proxmox/freevmids.h"
+#include "model/providers/proxmox/newprovider.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 
 #include <algorithm>
 #include <vector>
@@ -42,9 +45,9 @@ bool areNeighbours(const FoundMachine &a, const FoundMachine &b, const QList<IpA
 }
 
 /// Whether no file told of Proxmox's server, so that an address stands for it.
-bool isExample(const Provider &provider)
+bool isExample(const ProviderSettings &provider)
 {
-    return provider.url == usualProvider({}).url;
+    return serverOf(provider) == usualProvider({}).url;
 }
 
 QList<IpAddress> takenAddresses(const FoundCluster &found)
@@ -169,9 +172,9 @@ void takeNumbers(Castle &castle, Group &group, const Places &places, QList<LeftB
             ImportText::tr("VMIDs of a group follow each other; new ones are taken")});
     }
     if (isRange) {
-        group.vmids = {*first.vmid, *first.vmid + group.count - 1};
-    } else if (group.vmids.last - group.vmids.first + 1 < group.count) {
-        group.vmids = freeVmids(castle, group.count);
+        group.proxmox.vmids = {*first.vmid, *first.vmid + group.count - 1};
+    } else if (group.proxmox.vmids.last - group.proxmox.vmids.first + 1 < group.count) {
+        group.proxmox.vmids = freeVmids(castle, group.count);
     }
     if (first.address && !castle.networks.isEmpty()) {
         const IpAddress last = first.address->advanced(quint64(group.count - 1));
@@ -259,7 +262,7 @@ void addMachines(
     takeSizes(group, places, &FoundMachine::memory, &Group::memory, &MachineOverride::memory);
     takeSizes(
         group, places, &FoundMachine::systemDisk, &Group::systemDisk, &MachineOverride::systemDisk);
-    group.cpuType = places.first().cpuType;
+    group.proxmox.cpuType = places.first().cpuType;
     takeHosts(castle, group, places);
     takeNumbers(castle, group, places, leftBehind);
     takeLabels(group, places, castle.versions.contract, leftBehind);
@@ -271,16 +274,16 @@ void addMachines(
                 {machine.name, {}, u"name"_s, ImportText::tr("is called %1 now").arg(name)});
         }
     }
-    addBridges(castle, group);
+    connectProviders(castle, group);
     *groupAt(castle, key) = std::move(group);
 }
 
 /// What stands for Proxmox's server must be no machine's address.
 void moveExamples(Castle &castle)
 {
-    for (Provider &provider : castle.providers) {
+    for (ProviderSettings &provider : castle.providers) {
         if (isExample(provider)) {
-            provider.url = usualProvider(castle).url;
+            proxmoxOf(provider).url = usualProvider(castle).url;
         }
     }
 }

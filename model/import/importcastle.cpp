@@ -7,6 +7,7 @@
 #include "model/import/machineconfigs.h"
 #include "model/import/talhelper.h"
 #include "model/import/terraform.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "model/yaml/yamlreader.h"
 
 #include <algorithm>
@@ -133,7 +134,8 @@ Result<ImportedCastle> importCastle(const QList<ForeignFile> &files)
     if (found.castle.name.isEmpty()) {
         found.castle.name = u"imported"_s;
     }
-    for (Provider &provider : found.castle.providers) {
+    for (ProviderSettings &settings : found.castle.providers) {
+        ProxmoxSettings &provider = proxmoxOf(settings);
         provider.pool = provider.pool.isEmpty() ? found.castle.name : provider.pool;
     }
     settleNetwork(found);

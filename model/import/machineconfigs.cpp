@@ -3,9 +3,9 @@
 #include "model/import/machineconfigs.h"
 
 #include "model/generate/talos/machineconfig.h"
-#include "model/generate/talos/schematic.h"
 #include "model/import/remainder.h"
 #include "model/import/talosparts.h"
+#include "model/providers/proxmox/talosimage.h"
 
 #include <algorithm>
 #include <array>
@@ -147,9 +147,9 @@ void takeInstaller(const ForeignConfig &config, const ForeignValue &main)
     const QString schematic = image.section(u'/', -1).section(u':', 0, 0);
     Castle withLonghorn;
     withLonghorn.components.longhorn = Longhorn {};
-    if (schematic == schematicId(schematicOf(withLonghorn))) {
+    if (schematic == schematicId(proxmoxSchematic(withLonghorn))) {
         main.found().castle.components.longhorn = Longhorn {};
-    } else if (schematic != schematicId(schematicOf(Castle()))) {
+    } else if (schematic != schematicId(proxmoxSchematic(Castle()))) {
         main.leave(ImportText::tr("the image %1 may have extensions that a castle's image lacks")
                 .arg(image));
     }

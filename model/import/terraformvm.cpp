@@ -4,6 +4,9 @@
 
 #include "model/edit/alterations.h"
 #include "model/import/talosparts.h"
+#include "model/providers/proxmox/freevmids.h"
+#include "model/providers/proxmox/newprovider.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 
 #include <QRegularExpression>
 
@@ -173,7 +176,7 @@ void takeVm(
     machine.vmid = vm.number(u"vmid");
     takeHardware(vm, machine);
     takeDisks(block, scope, place, machine, found);
-    Provider &provider = importedProvider(castle);
+    ProxmoxSettings &provider = importedProvider(castle);
     provider.templateVm = firstText({vm.text(u"clone"), provider.templateVm});
     provider.pool = firstText({vm.text(u"pool"), provider.pool});
     if (!block.block(u"network")) {
@@ -258,12 +261,12 @@ void leaveRest(const HclBlock &block, const LeftBehind &place, FoundCluster &fou
 
 } // namespace
 
-Provider &importedProvider(Castle &castle)
+ProxmoxSettings &importedProvider(Castle &castle)
 {
     if (castle.providers.isEmpty()) {
         castle.providers.insert(u"home"_s, usualProvider(castle));
     }
-    return castle.providers.first();
+    return proxmoxOf(castle.providers.first());
 }
 
 void readTerraformVms(const HclBlock &block,

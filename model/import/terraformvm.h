@@ -8,7 +8,7 @@
 namespace castello {
 
 /// The provider of the castle, as Proxmox's installer makes it until a file says more.
-[[nodiscard]] Provider &importedProvider(Castle &castle);
+[[nodiscard]] ProxmoxSettings &importedProvider(Castle &castle);
 
 /// Takes over the VMs of one `proxmox_vm_qemu`, and tells what of it a castle has no word for.
 void readTerraformVms(const HclBlock &block,

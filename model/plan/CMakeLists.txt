@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
+    changesteps.cpp
     clustersteps.cpp
     destroyplan.cpp
     diagnosis.cpp
-    changesteps.cpp
     drift.cpp
     etcdmembers.cpp
     filechange.cpp
@@ -18,9 +18,11 @@ target_sources(castello_model PRIVATE
     plandraft.cpp
     planjson.cpp
     planner.cpp
-    plantime.cpp
     plannotes.cpp
+    plantime.cpp
     removalsteps.cpp
+    runevent.cpp
     stepchain.cpp
+    stepkinds.cpp
     versionchecks.cpp
 )

@@ -3,8 +3,8 @@
 #include "model/plan/changesteps.h"
 
 #include "model/generate/storagemachines.h"
+#include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
-#include "model/providers/proxmox/machinedisks.h"
 
 #include <QCoreApplication>
 
@@ -39,13 +39,13 @@ std::optional<IpAddress> livingAddress(const PlanDraft &draft, const Machine &ma
     const ObservedVm *vm = draft.findVm(machine.id);
     const auto answered = draft.world.machines.value(machine.id).address;
     const bool isMade = vm != nullptr && mayHoldData(draft, *vm);
-    return answered || !isMade ? answered : addressInIpConfig(vm->ipConfig);
+    return answered || !isMade ? answered : vm->address;
 }
 
 bool moves(const PlanDraft &draft, const Machine &machine)
 {
     const auto address = livingAddress(draft, machine);
-    return address && *address != machine.address();
+    return address && !machine.interfaces.isEmpty() && *address != machine.address();
 }
 
 /// Those that shall leave their address.
@@ -82,7 +82,7 @@ Result<void> requireKnownState(const PlanDraft &draft, const Machine &machine)
     if (moves(draft, machine) && !draft.answers(machine.id)
         && draft.world.machines.value(machine.id).isEtcdMember) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 is at %2 in Proxmox and at %3 in the castle, and does not answer at "
+            Text::tr("%1 is at %2 by its VM and at %3 by the castle, and does not answer at "
                      "either; see that it runs, then deploy again")
                 .arg(machine.name,
                     livingAddress(draft, machine)->toString(),
@@ -95,7 +95,8 @@ Result<void> requireKnownState(const PlanDraft &draft, const Machine &machine)
 Result<void> requireClearDisks(const PlanDraft &draft, const Machine &machine)
 {
     const ObservedVm vm = draft.ownership.ours.value(machine.id);
-    if (vm.disks.isEmpty() || !mayHoldData(draft, vm) || canTellDisks(machine, vm)) {
+    if (vm.disks.isEmpty() || !mayHoldData(draft, vm)
+        || draft.plannerOf(vm.host).canTellDisks(machine, vm)) {
         return {};
     }
     return failure(ErrorCode::Conflict,

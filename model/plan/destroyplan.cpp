@@ -4,6 +4,7 @@
 #include "model/plan/plandraft.h"
 #include "model/plan/planner.h"
 #include "model/plan/plannotes.h"
+#include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
 
 #include <QCoreApplication>
@@ -35,9 +36,14 @@ Result<Plan> planDestroy(const Castle &castle, const ObservedWorld &world)
     const QString reason
         = QCoreApplication::translate("castello::Planner", "the castle is destroyed");
     const QList<StepId> kept = keepCertificates(draft);
+    QList<StepId> gone;
     for (const MachineId &machine : draft.unwanted()) {
         addStopAndDestroy(draft, machine, removalSubject(draft, machine), kept);
         draft.plan.machines.append(deletionOf(draft, machine, reason));
+        gone.append(stepId(StepKind::DestroyVm, removalSubject(draft, machine)));
+    }
+    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+        kindOf(provider).planner.addEnd(draft, key, gone);
     }
     if (const auto hidden = findHiddenVm(draft); hidden && draft.plan.steps.isEmpty()) {
         return failure(ErrorCode::Unreachable,
@@ -45,10 +51,11 @@ Result<Plan> planDestroy(const Castle &castle, const ObservedWorld &world)
                 "VM %1 on %2 could not be read and may be of this castle, so it stays; see that "
                 "its "
                 "host answers, and destroy again")
-                .arg(hidden->vmid)
+                .arg(hidden->id)
                 .arg(hidden->host.toString()),
             hidden->trouble);
     }
+    addResourceNotes(draft);
     addOwnershipNotes(draft);
     addLossNotes(draft);
     if (auto checked = checkPlan(draft.plan); !checked) {

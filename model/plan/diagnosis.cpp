@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/diagnosis.h"
 
+#include "model/providers/providerkind.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -13,49 +15,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// One trouble: which steps meet it, in which words it shows, and what it comes from.
-struct Signature
-{
-    QList<StepKind> steps; ///< empty = any
-    /// A regular expression over the other side's words; empty = the step took too long, whatever
-    /// was said.
-    const char *words;
-    const char *cause;
-    const char *remedy;
-};
-
 // The first that fits counts: those with words come before those without.
-const QList<Signature> &signatures()
+const QList<FailureSignature> &signatures()
 {
-    static const QList<Signature> known {
-        // The hypervisor.
-        {{StepKind::StartVm},
-            "KVM virtuali[sz]ation configured, but not available",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "The host's processor does not offer virtualisation."),
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Switch on VT-x or AMD-V in the host's firmware; of a host that is a VM itself, "
-                "allow "
-                "nested virtualisation.")},
-        {{StepKind::StartVm},
-            "[Cc]annot allocate memory|cannot set up guest memory",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "The host has not enough free memory for this VM."),
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Stop something there, or give the machine less memory or another host.")},
-        {{StepKind::EnsureImage},
-            "unable to resolve host|[Nn]ame resolution|download failed: exit code 4",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "The host does not reach the internet, or has no DNS."),
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Mend that, or set “imageTransfer: upload”: then this computer fetches the "
-                "image.")},
-        {{StepKind::EnsureImage},
-            "download failed: exit code 5|certificate",
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Something between the host and the internet shows a certificate of its own."),
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Have the host trust that authority, or set “imageTransfer: upload”.")},
+    static const QList<FailureSignature> known {
         // What Talos says. talos#6493, #13458: no time, no certificates, no etcd.
         {{},
             R"(\[Talos: ([^\]]*, )?network\b)",
@@ -75,7 +38,7 @@ const QList<Signature> &signatures()
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "The service of a system extension does not start."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Open the VM's console in Proxmox: Talos names the service and what it lacks.")},
+                "Open the VM's console: Talos names the service and what it lacks.")},
         {{StepKind::AwaitEtcdMember, StepKind::Bootstrap},
             R"(\[Talos: ([^\]]*, )?services\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
@@ -115,7 +78,7 @@ const QList<Signature> &signatures()
             R"(\[Talos: u-[^\]]*\])",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "No disk of the machine fits the volume."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "See in Proxmox that the VM has the data disk, with the size that the castle "
+                "See that the VM has the data disk, with the size that the castle "
                 "says.")},
         // Waits that nobody says anything about. talos#5823, #7202, #8371: a processor that is too
         // old.
@@ -124,16 +87,15 @@ const QList<Signature> &signatures()
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The VM runs, and Talos is not heard at its planned address."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Open the VM's console in Proxmox. Talos shows no address or another one: bridge "
-                "or "
-                "VLAN lead elsewhere. It starts over and over: the processor type is too old for "
+                "Open the VM's console. Talos shows no address or another one: its network or VLAN "
+                "leads elsewhere. It starts over and over: the processor type is too old for "
                 "it.")},
         {{StepKind::AwaitTalos},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The machine took its config and did not come back with it."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Open the VM's console in Proxmox: Talos says there what it waits for. A worker "
+                "Open the VM's console: Talos says there what it waits for. A worker "
                 "waits "
                 "for the first control plane.")},
         {{StepKind::AwaitKubernetes},
@@ -162,8 +124,8 @@ const QList<Signature> &signatures()
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The machine does not end: something on it is still being unmounted."),
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Look at its console in Proxmox; run again when it has ended.")},
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Look at its console; run again when it has ended.")},
         {{StepKind::InstallFlux, StepKind::ConnectFlux, StepKind::AwaitFlux},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "Flux did not get it done in time."),
@@ -174,7 +136,7 @@ const QList<Signature> &signatures()
     return known;
 }
 
-bool fits(const Signature &signature, const Step &step, const Error &error)
+bool fits(const FailureSignature &signature, const Step &step, const Error &error)
 {
     const bool isItsStep = signature.steps.isEmpty() || signature.steps.contains(step.kind);
     if (!isItsStep) {
@@ -194,9 +156,16 @@ QString translated(const char *text)
 
 std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
 {
+    QList<FailureSignature> all;
+    for (const ProviderKind *kind : providerKinds()) {
+        if (kind->failures != nullptr) {
+            std::ranges::copy(kind->failures(), std::back_inserter(all));
+        }
+    }
+    all += signatures();
     const auto known = std::ranges::find_if(
-        signatures(), [&](const Signature &signature) { return fits(signature, step, error); });
-    if (known != signatures().cend()) {
+        all, [&](const FailureSignature &signature) { return fits(signature, step, error); });
+    if (known != all.end()) {
         return Diagnosis {translated(known->cause), translated(known->remedy)};
     }
     if (error.code != ErrorCode::Timeout && error.code != ErrorCode::Unexpected) {
@@ -205,7 +174,7 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
     return Diagnosis {
         translated(QT_TRANSLATE_NOOP("castello::Diagnosis", "The cause is not known.")),
         translated(QT_TRANSLATE_NOOP(
-            "castello::Diagnosis", "See what the step said, and the VM's console in Proxmox."))};
+            "castello::Diagnosis", "See what the step said, and the VM's console."))};
 }
 
 QString withTalosWords(const QString &condition, const QStringList &unmetConditions)

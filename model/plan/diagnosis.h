@@ -15,6 +15,17 @@ struct Diagnosis
     friend bool operator==(const Diagnosis &, const Diagnosis &) = default;
 };
 
+/// One trouble: which steps meet it, in which words it shows, and what it comes from.
+struct FailureSignature
+{
+    QList<StepKind> steps; ///< empty = any
+    /// A regular expression over the other side's words; empty = the step took too long, whatever
+    /// was said.
+    const char *words;
+    const char *cause; ///< to be translated in the context `castello::Diagnosis`, as the remedy
+    const char *remedy;
+};
+
 /// Compares a failure with the signatures of troubles that others ran into: what the other side
 /// said, and what the step waited for. When none fits, the cause is told to be unknown; nothing is
 /// added to a failure whose own message says what to do.

@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/drift.h"
 
-#include "model/providers/proxmox/machinecards.h"
-#include "model/providers/proxmox/machinedisks.h"
-#include "model/providers/proxmox/processortype.h"
+#include "model/plan/providerplanner.h"
 
 #include <algorithm>
 
@@ -16,53 +14,6 @@ namespace {
 
 constexpr auto kDataDisks = "dataDisks."_L1;
 
-void compare(QList<AttributeChange> &changes,
-    const QString &attribute,
-    const QString &before,
-    const QString &after)
-{
-    if (before != after) {
-        changes.append({attribute, before, after});
-    }
-}
-
-void compareDisks(QList<AttributeChange> &changes, const Machine &machine, const ObservedVm &vm)
-{
-    if (vm.disks.isEmpty()) {
-        return;
-    }
-    for (const DiskMatch &disk : matchDisks(machine, vm)) {
-        if (disk.isMissing() || disk.isTooSmall()) {
-            changes.append(
-                {disk.volume.isEmpty() ? u"systemDisk"_s : QString(kDataDisks + disk.volume),
-                    disk.isMissing() ? QString() : disk.found.toString(),
-                    disk.asked.toString()});
-        }
-    }
-}
-
-QString cardText(const QList<MacAddress> &cards)
-{
-    QStringList texts;
-    for (const MacAddress &mac : cards) {
-        if (mac != MacAddress()) {
-            texts.append(mac.toString());
-        }
-    }
-    return texts.join(", "_L1);
-}
-
-void compareCards(QList<AttributeChange> &changes, const Machine &machine, const ObservedVm &vm)
-{
-    QList<MacAddress> asked;
-    for (const MachineInterface &card : machine.interfaces) {
-        asked.append(card.mac);
-    }
-    if (!matchCards(machine.id.uuid, asked, vm.macs).isRight()) {
-        changes.append({u"mac"_s, cardText(vm.macs), cardText(asked)});
-    }
-}
-
 Remedy remedyFor(const PlanDraft &draft,
     const Machine &machine,
     const ObservedVm &vm,
@@ -73,7 +24,7 @@ Remedy remedyFor(const PlanDraft &draft,
     }
     if (change.attribute == "address"_L1) {
         if (draft.world.machines.value(machine.id).address == machine.address()) {
-            return Remedy::InPlace; // only its cloud-init drive says something else
+            return Remedy::InPlace; // only its provider says something else
         }
         // etcd knows its members by their addresses.
         return machine.role == MachineRole::ControlPlane ? Remedy::Anew : Remedy::Restart;
@@ -99,40 +50,15 @@ void addConfigDifference(QList<Difference> &differences, const ObservedMachine &
 
 bool isConfigured(const PlanDraft &draft, const ObservedVm &vm)
 {
-    const auto claim = readOwnershipClaim(vm.description);
+    const auto &claim = vm.claim;
     const auto seen = claim ? draft.world.machines.value({claim->machine}) : ObservedMachine();
     return (claim && claim->hasConfig()) || seen.stage == ObservedMachine::Stage::Running;
 }
 
 bool mayHoldData(const PlanDraft &draft, const ObservedVm &vm)
 {
-    const auto claim = readOwnershipClaim(vm.description);
+    const auto &claim = vm.claim;
     return (claim && !claim->configDigest.isEmpty()) || isConfigured(draft, vm);
-}
-
-QList<AttributeChange> driftOf(const Machine &machine, const ObservedVm &vm)
-{
-    QList<AttributeChange> changes;
-    if (const auto claim = readOwnershipClaim(vm.description)) {
-        compare(changes, u"name"_s, claim->machineName, machine.name);
-    }
-    if (vm.cores > 0) {
-        compare(changes, u"cores"_s, QString::number(vm.cores), QString::number(machine.cores));
-    }
-    if (vm.memory.count > 0) {
-        compare(changes, u"memory"_s, vm.memory.toString(), machine.memory.toString());
-    }
-    compareDisks(changes, machine, vm);
-    if (const auto address = addressInIpConfig(vm.ipConfig)) {
-        compare(changes, u"address"_s, address->toString(), machine.address().toString());
-    }
-    if (!machine.cpuType.isEmpty() && !isProcessorAsked(vm.cpuType, machine.cpuType)) {
-        compare(changes, u"cpuType"_s, vm.cpuType, machine.cpuType);
-    }
-    if (!vm.macs.isEmpty()) {
-        compareCards(changes, machine, vm);
-    }
-    return changes;
 }
 
 bool isDiskGrowth(const AttributeChange &change)
@@ -149,7 +75,8 @@ QList<Difference> differencesOf(const PlanDraft &draft, const Machine &machine)
         return {};
     }
     QList<Difference> differences;
-    for (const AttributeChange &change : driftOf(machine, *vm)) {
+    const QList<AttributeChange> drift = draft.plannerOf(vm->host).driftOf(machine, *vm);
+    for (const AttributeChange &change : drift) {
         differences.append({change, remedyFor(draft, machine, *vm, change)});
     }
     addConfigDifference(differences, draft.world.machines.value(machine.id));

@@ -15,10 +15,6 @@ namespace castello {
 /// Whether the machine may have data, an etcd member's included: of an adopted one nobody knows.
 [[nodiscard]] bool mayHoldData(const PlanDraft &draft, const ObservedVm &vm);
 
-/// What a VM has differently from what its machine asks for, in the document's words. Only what
-/// was observed is compared, and a disk that is larger than asked for is left alone.
-[[nodiscard]] QList<AttributeChange> driftOf(const Machine &machine, const ObservedVm &vm);
-
 /// Whether it is a disk that is there and too small.
 [[nodiscard]] bool isDiskGrowth(const AttributeChange &change);
 

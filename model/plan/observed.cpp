@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/observed.h"
 
+#include <QCryptographicHash>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -90,6 +91,12 @@ bool OwnershipClaim::hasConfig() const
     return !configDigest.isEmpty() && configDigest != unknownConfigDigest();
 }
 
+QString configDigestOf(QByteArrayView config)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(config, QCryptographicHash::Sha256).toHex());
+}
+
 QString unknownConfigDigest()
 {
     return QString(64, u'0');
@@ -170,18 +177,10 @@ std::optional<OwnershipClaim> readOwnershipClaim(const QString &description)
     return claim;
 }
 
-std::optional<IpAddress> addressInIpConfig(const QString &ipConfig)
+void ObservedVm::describe(const QString &text)
 {
-    for (const QString &part : ipConfig.split(u',')) {
-        const QString key = part.section(u'=', 0, 0);
-        if (key == "ip"_L1 || key == "ip6"_L1) {
-            const auto address = IpAddress::parse(part.section(u'=', 1).section(u'/', 0, 0));
-            if (address) {
-                return *address;
-            }
-        }
-    }
-    return {};
+    description = text;
+    claim = readOwnershipClaim(text);
 }
 
 } // namespace castello

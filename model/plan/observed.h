@@ -4,6 +4,7 @@
 
 #include "model/castle/machine.h"
 #include "model/plan/filechange.h"
+#include "model/plan/hostcapacity.h"
 
 #include <QDateTime>
 
@@ -25,7 +26,8 @@ struct Lease
     friend bool operator==(const Lease &, const Lease &) = default;
 };
 
-/// What a VM's description says about whose it is (one line of JSON, last in the description).
+/// What a VM says about whose it is: in one line of JSON, last in its description, or as its
+/// provider keeps such things.
 struct OwnershipClaim
 {
     QUuid castle;
@@ -39,13 +41,16 @@ struct OwnershipClaim
     /// it by. See docs/decisions/0002-ownership.md.
     std::optional<QUuid> clone {};
     std::optional<Lease> lease {};
-    /// Since when the machine is there, or ours. Not what Proxmox tells: a clone inherits that.
+    /// Since when the machine is there, or ours. Not what the provider tells: a clone inherits
+    /// that.
     std::optional<QDateTime> bornAt {};
     /// Whether a machine config was sent, as far as one knows: not of one that was adopted.
     [[nodiscard]] bool hasConfig() const;
     friend bool operator==(const OwnershipClaim &, const OwnershipClaim &) = default;
 };
 
+/// OwnershipClaim::configDigest of a machine config.
+[[nodiscard]] QString configDigestOf(QByteArrayView config);
 /// OwnershipClaim::configDigest of an adopted VM: it may hold data, and nobody knows with what
 /// config.
 [[nodiscard]] QString unknownConfigDigest();
@@ -61,39 +66,57 @@ struct OwnershipClaim
 /// empty or 64 hex digits. Anything else is no claim.
 [[nodiscard]] std::optional<OwnershipClaim> readOwnershipClaim(const QString &description);
 
-/// The first IPv4 or IPv6 address in a cloud-init `ipconfig0`: `ip=192.168.1.155/24,gw=…`; nothing
-/// when there is none (`ip=dhcp`).
-[[nodiscard]] std::optional<IpAddress> addressInIpConfig(const QString &ipConfig);
+/// Where a VM is at its provider.
+struct VmRef
+{
+    HostRef host;
+    QString id; ///< the provider's own: `420`, `i-0f3c…`; no other VM there has it
+    friend bool operator==(const VmRef &, const VmRef &) = default;
+};
 
 /// A VM as its provider describes it.
 struct ObservedVm : Hardware
 {
     HostRef host;
-    int vmid = 0;
+    QString id; ///< as VmRef::id
     QString name;
+    QString likelyName {}; ///< of a machine, by its id, where the provider has forgotten the name
     bool isRunning = false;
     bool isTemplate = false;
     QString lock; ///< `create`, `clone`, `backup` …; empty = none
     QString pool; ///< may be empty when not known
     QStringList tags;
     QString description;
-    std::optional<QUuid> smbiosUuid;
-    QList<MacAddress> macs; ///< net0 first
-    /// `scsi0` (system), `scsi1` … (data, in the order of their names) → size; cloud-init and EFI
-    /// drives left out.
+    std::optional<OwnershipClaim> claim; ///< what it says about whose it is; see describe
+    /// By which the machine itself knows who it is (SMBIOS); nothing where the provider does not
+    /// tell.
+    std::optional<QUuid> systemUuid;
+    /// Where the provider assigns that: the MachineId that it was made as, from something that a
+    /// copy does not inherit (the client token of the call).
+    std::optional<QUuid> createdAs {};
+    QList<MacAddress> macs; ///< in the order of its cards
+    /// System and data disks, by the provider's name for their place.
     QMap<QString, Mebibytes> disks;
     QStringList storages; ///< where it has volumes of its own, sorted; no images of CDs
-    bool hasCloudInitDrive = false;
-    QString iso; ///< volume id of what lies in its CD drive `ide0`; empty = nothing
-    QString ipConfig; ///< ipconfig0 as configured
+    QString iso; ///< volume id of what lies in its CD drive; empty = nothing
+    std::optional<IpAddress> address; ///< the first one that its provider gave it
+    QString addressing; ///< how it did so, in its own words
     QString digest; ///< of the configuration, for compare-and-set
     /// Why it could not be read, translated: then nothing but place, name, pool and tags is known.
     QString trouble;
-    /// The journal of this computer knows its claim's clone, with this VMID: a run of ours made it.
+    /// The journal of this computer knows its claim's clone, with this id: a run of ours made it.
     bool isOwnClone = false;
     /// What the provider's list of VMs said of its configuration right before it was read: the same
     /// again = no reason to read it anew. Empty when it was read by itself.
     QString listedAs;
+    /// Takes over a description and what it claims.
+    void describe(const QString &text);
+    /// The machine that it is by birth, whatever it claims.
+    [[nodiscard]] std::optional<QUuid> identity() const
+    {
+        return createdAs ? createdAs : systemUuid;
+    }
+    [[nodiscard]] VmRef ref() const { return {host, id}; }
     friend bool operator==(const ObservedVm &, const ObservedVm &) = default;
 };
 
@@ -129,11 +152,11 @@ struct ObservedMachine
     friend bool operator==(const ObservedMachine &, const ObservedMachine &) = default;
 };
 
-/// A VM that bears the name or the VMID which the castle gives for a template.
+/// A VM that bears the name or the id which the castle gives for a template.
 struct TemplateVm
 {
     HostRef host;
-    int vmid = 0;
+    QString id;
     QString name;
     bool isTemplate = false; ///< else a VM like any other
     QStringList storages {}; ///< where its disks lie, as far as the token may see it
@@ -144,8 +167,8 @@ struct TemplateVm
 struct ObservedTask
 {
     HostRef host;
-    QString type; ///< in Proxmox's words: `qmstart`, `vzdump` …
-    QString subject; ///< VMID, file name or storage; may be empty
+    QString text; ///< what it does, translated: `backs VM 420 up`
+    QString subject; ///< id of a VM, file name or storage; may be empty
     QDateTime startedAt;
     friend bool operator==(const ObservedTask &, const ObservedTask &) = default;
 };
@@ -179,22 +202,29 @@ struct ObservedGitOps
 
 struct ObservedWorld
 {
-    QList<ObservedVm> vms; ///< every VM in our pools and VMID ranges, ours or not
+    QList<ObservedVm> vms; ///< every VM where ours may be, whosever it is
     QMap<MachineId, ObservedMachine> machines;
     bool isBootstrapped = false; ///< some control plane lists etcd members
     QStringList etcdMembers {}; ///< names of all of them, dead ones and learners too
     bool isKubernetesReachable = false;
-    /// Name → SMBIOS UUID of its machine, which may be gone; null where the kubelet does not tell.
+    /// Name → MachineId, else SMBIOS UUID, of its machine, which may be gone; null where the
+    /// kubelet does not tell.
     QMap<QString, QUuid> kubernetesNodes;
     QMap<HostRef, bool> hasImage; ///< whether the castle's image lies on the host's image storage
     /// By provider, names of storages that are the same on every host.
     QMap<QString, QStringList> sharedStorages;
     /// How the host's machines get a disk from an image, never Auto; not there = by import.
     QMap<HostRef, ImagePath> imagePaths;
-    QList<TemplateVm> templates; ///< by provider and VMID; of providers that name one
+    QList<TemplateVm> templates; ///< by provider and id; of providers that name one
     std::optional<ObservedGitOps> gitOps; ///< when the castle has Flux
     /// Whether the castle's encrypted files open to its operators, and to nobody else.
     bool areSecretsShared = true;
+    /// What each host has, and how much of it is used.
+    QMap<HostRef, HostCapacity> hosts;
+    /// What a provider has of the castle besides machines: `network`, `balancer`; by its key.
+    QMap<QString, QStringList> resources;
+    /// Where the castle's own balancer is reached; empty = it has none.
+    QString endpoint {};
     QList<ObservedTask> tasks; ///< oldest first; not all, where the token may not see them
     friend bool operator==(const ObservedWorld &, const ObservedWorld &) = default;
 };

@@ -29,18 +29,17 @@ struct Candidate
     qsizetype claimants = 0; ///< VMs that claim the same machine, itself included
     bool hasHiddenTwin = false; ///< a VM that could not be read may be the same machine
 
-    [[nodiscard]] bool smbiosAgrees() const { return claim && vm->smbiosUuid == claim->machine; }
+    [[nodiscard]] bool identityAgrees() const { return claim && vm->identity() == claim->machine; }
 };
 
 Candidate candidateFor(const QUuid &castle, const ObservedVm &vm, const QList<ObservedVm> &all)
 {
-    Candidate candidate {
-        &vm, readOwnershipClaim(vm.description), vm.tags.contains(ownershipTag(castle))};
+    Candidate candidate {&vm, vm.claim, vm.tags.contains(ownershipTag(castle))};
     if (candidate.claim && candidate.claim->castle != castle) {
         candidate.claim.reset();
     }
     const auto twin = std::ranges::find_if(all, [&vm](const ObservedVm &other) {
-        return &other != &vm && vm.smbiosUuid && other.smbiosUuid == vm.smbiosUuid;
+        return &other != &vm && vm.identity() && other.identity() == vm.identity();
     });
     candidate.twin = twin == all.cend() ? nullptr : &*twin;
     candidate.hasHiddenTwin = std::ranges::any_of(all, [&](const ObservedVm &other) {
@@ -49,7 +48,7 @@ Candidate candidateFor(const QUuid &castle, const ObservedVm &vm, const QList<Ob
     });
     if (candidate.claim && candidate.claim->clone) {
         candidate.claimants = std::ranges::count_if(all, [&candidate](const ObservedVm &other) {
-            const auto claim = readOwnershipClaim(other.description);
+            const auto claim = other.claim;
             return claim && claim->castle == candidate.claim->castle
                 && claim->machine == candidate.claim->machine;
         });
@@ -58,7 +57,7 @@ Candidate candidateFor(const QUuid &castle, const ObservedVm &vm, const QList<Ob
 }
 
 // What a clone call leaves until the machine's own values are set: the template's tags, an SMBIOS
-// UUID of Proxmox's choice, our claim with the clone that our journal knows.
+// UUID of the provider's choice, our claim with the clone that our journal knows.
 bool isCloneOfOurs(const Candidate &candidate)
 {
     return candidate.claim && candidate.vm->isOwnClone && candidate.claimants == 1
@@ -70,7 +69,7 @@ bool isCloneOfOurs(const Candidate &candidate)
 // a tag has lived, so that somebody took the tag off, and we do not guess why.
 bool isUnfinished(const Candidate &candidate)
 {
-    return candidate.smbiosAgrees() && candidate.twin == nullptr && candidate.vm->tags.isEmpty()
+    return candidate.identityAgrees() && candidate.twin == nullptr && candidate.vm->tags.isEmpty()
         && candidate.claim->configDigest.isEmpty() && !candidate.vm->isRunning
         && !candidate.vm->isTemplate;
 }
@@ -97,7 +96,7 @@ QString objection(const Candidate &candidate)
     if (candidate.twin != nullptr) {
         return Text::tr("VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of "
                         "the two")
-            .arg(candidate.twin->vmid);
+            .arg(candidate.twin->id);
     }
     if (candidate.claim->clone && !candidate.vm->isOwnClone) {
         return Text::tr("a deploy cloned it and was interrupted, and the journal that knows it is "
@@ -107,7 +106,12 @@ QString objection(const Candidate &candidate)
         return Text::tr("a deploy cloned it and was interrupted, and since then it was used or "
                         "copied; delete the copy, or all of them");
     }
-    if (!candidate.smbiosAgrees()) {
+    if (!candidate.identityAgrees()
+        && candidate.vm->description.isEmpty()) { // its claim is in its tags
+        return Text::tr("it has the tags of one of our machines and no deploy made it, as with a "
+                        "copy made by hand; remove these tags, and it is yours");
+    }
+    if (!candidate.identityAgrees()) {
         return Text::tr(
             "its SMBIOS UUID is not the one in its description, as with a clone made by hand; "
             "remove our line from its description and our tag, and it is yours");
@@ -139,7 +143,7 @@ Ownership classifyOwnership(
     Ownership ownership;
     for (const Candidate &candidate : std::as_const(candidates)) {
         const ObservedVm &vm = *candidate.vm;
-        const bool bearsClaimed = vm.smbiosUuid && claimed.contains(*vm.smbiosUuid);
+        const bool bearsClaimed = vm.identity() && claimed.contains(*vm.identity());
         if (!candidate.claim && !candidate.hasTag && !bearsClaimed && vm.trouble.isEmpty()) {
             ownership.foreign.append(vm);
             continue;
@@ -162,7 +166,7 @@ Ownership classifyOwnership(
 QList<Machine> underLivingNames(QList<Machine> machines, const Ownership &ownership)
 {
     for (Machine &machine : machines) {
-        const auto claim = readOwnershipClaim(ownership.ours.value(machine.id).description);
+        const auto claim = ownership.ours.value(machine.id).claim;
         if (claim) {
             machine.name = claim->machineName;
         }

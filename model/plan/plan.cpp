@@ -79,83 +79,6 @@ int placesOf(const QString &lock)
     return lock.startsWith("host:"_L1) ? kHeavyStepsPerHost : 1;
 }
 
-QString toString(StepKind kind)
-{
-    switch (kind) {
-    case StepKind::EnsureSecrets:
-        return u"ensure-secrets"_s;
-    case StepKind::EnsureImage:
-        return u"ensure-image"_s;
-    case StepKind::CreateVm:
-        return u"create-vm"_s;
-    case StepKind::ConfigureVm:
-        return u"configure-vm"_s;
-    case StepKind::ResizeDisk:
-        return u"resize-disk"_s;
-    case StepKind::StartVm:
-        return u"start-vm"_s;
-    case StepKind::AwaitMaintenance:
-        return u"await-maintenance"_s;
-    case StepKind::ApplyConfig:
-        return u"apply-config"_s;
-    case StepKind::AwaitTalos:
-        return u"await-talos"_s;
-    case StepKind::UpdateConfig:
-        return u"update-config"_s;
-    case StepKind::EjectIso:
-        return u"eject-iso"_s;
-    case StepKind::Bootstrap:
-        return u"bootstrap"_s;
-    case StepKind::AwaitEtcdMember:
-        return u"await-etcd-member"_s;
-    case StepKind::FetchKubeconfig:
-        return u"fetch-kubeconfig"_s;
-    case StepKind::AwaitKubernetes:
-        return u"await-kubernetes"_s;
-    case StepKind::AwaitReady:
-        return u"await-ready"_s;
-    case StepKind::PushWorkloads:
-        return u"push-workloads"_s;
-    case StepKind::InstallFlux:
-        return u"install-flux"_s;
-    case StepKind::ConnectFlux:
-        return u"connect-flux"_s;
-    case StepKind::AwaitFlux:
-        return u"await-flux"_s;
-    case StepKind::RemoveLonghorn:
-        return u"remove-longhorn"_s;
-    case StepKind::KeepCertificates:
-        return u"keep-certificates"_s;
-    case StepKind::CordonAndDrain:
-        return u"cordon-and-drain"_s;
-    case StepKind::Uncordon:
-        return u"uncordon"_s;
-    case StepKind::SnapshotEtcd:
-        return u"snapshot-etcd"_s;
-    case StepKind::LeaveEtcd:
-        return u"leave-etcd"_s;
-    case StepKind::DeleteKubernetesNode:
-        return u"delete-kubernetes-node"_s;
-    case StepKind::ShutDownVm:
-        return u"shut-down-vm"_s;
-    case StepKind::StopVm:
-        return u"stop-vm"_s;
-    case StepKind::DestroyVm:
-        return u"destroy-vm"_s;
-    }
-    Q_UNREACHABLE_RETURN({});
-}
-
-std::optional<StepKind> stepKindNamed(QStringView name)
-{
-    for (int kind = 0; kind <= int(StepKind::DestroyVm); ++kind) {
-        if (name == toString(StepKind(kind))) {
-            return StepKind(kind);
-        }
-    }
-    return std::nullopt;
-}
-
 QString toString(Action action)
 {
     switch (action) {
@@ -178,74 +101,29 @@ QString toString(Action action)
 QString title(const Step &step)
 {
     const auto text = [&step] {
-        switch (step.kind) {
-        case StepKind::EnsureSecrets:
-            return Title::tr("Prepare the secrets of %1");
-        case StepKind::EnsureImage:
-            return step.image == ImagePath::Iso ? Title::tr("Put the ISO on %1")
-                                                : Title::tr("Put the image on %1");
-        case StepKind::CreateVm:
-            return step.templateVmid != 0
-                ? Title::tr("Clone VM %1 from template %2").arg(u"%1"_s).arg(step.templateVmid)
-                : Title::tr("Create VM %1");
-        case StepKind::ConfigureVm:
-            return Title::tr("Change VM %1");
-        case StepKind::ResizeDisk:
-            return Title::tr("Grow the disks of %1");
-        case StepKind::StartVm:
-            return Title::tr("Start VM %1");
-        case StepKind::AwaitMaintenance:
-            return Title::tr("Wait for Talos to start on %1");
-        case StepKind::ApplyConfig:
-            return Title::tr("Send the machine config to %1");
-        case StepKind::AwaitTalos:
-            return Title::tr("Wait for the Talos API of %1");
-        case StepKind::UpdateConfig:
-            return Title::tr("Change the machine config of %1");
-        case StepKind::EjectIso:
-            return Title::tr("Take the ISO out of VM %1");
-        case StepKind::Bootstrap:
-            return Title::tr("Bootstrap the cluster on %1");
-        case StepKind::AwaitEtcdMember:
-            return Title::tr("Wait for %1 to join etcd");
-        case StepKind::FetchKubeconfig:
-            return Title::tr("Fetch the kubeconfig of %1");
-        case StepKind::AwaitKubernetes:
-            return Title::tr("Wait for the Kubernetes API of %1");
-        case StepKind::AwaitReady:
-            return Title::tr("Wait for %1 to be ready");
-        case StepKind::PushWorkloads:
-            return Title::tr("Bring the workloads of %1 into Git");
-        case StepKind::InstallFlux:
-            return Title::tr("Install Flux on %1");
-        case StepKind::ConnectFlux:
-            return Title::tr("Have Flux read the workloads of %1");
-        case StepKind::AwaitFlux:
-            return Title::tr("Wait for Flux to bring up %1");
-        case StepKind::RemoveLonghorn:
-            return Title::tr("Uninstall Longhorn from %1 with all its volumes");
-        case StepKind::KeepCertificates:
-            return Title::tr("Keep the certificates of %1");
-        case StepKind::CordonAndDrain:
-            return Title::tr("Drain %1");
-        case StepKind::Uncordon:
-            return Title::tr("Let pods run on %1 again");
-        case StepKind::SnapshotEtcd:
-            return Title::tr("Take a snapshot of etcd on %1");
-        case StepKind::LeaveEtcd:
-            return Title::tr("Take %1 out of etcd");
-        case StepKind::DeleteKubernetesNode:
-            return Title::tr("Delete Kubernetes node %1");
-        case StepKind::ShutDownVm:
-            return Title::tr("Shut down %1");
-        case StepKind::StopVm:
-            return Title::tr("Stop VM %1");
-        case StepKind::DestroyVm:
-            return Title::tr("Destroy VM %1");
+        if (step.kind == StepKind::EnsureImage && step.image == ImagePath::Iso) {
+            return Title::tr("Put the ISO on %1");
         }
-        Q_UNREACHABLE_RETURN(QString());
+        if (step.kind == StepKind::CreateVm && !step.original.isEmpty()) {
+            return Title::tr("Clone VM %1 from template %2").arg(u"%1"_s, step.original);
+        }
+        return QCoreApplication::translate("castello::Step", rowOf(step.kind).title);
     };
     return text().arg(step.subject);
+}
+
+QString summaryText(const Plan &plan)
+{
+    const PlanSummary sum = plan.summary();
+    if (plan.isEmpty()) {
+        return QCoreApplication::translate(
+            "castello::Planner", "No changes: the world is as the castle says.");
+    }
+    return QCoreApplication::translate(
+        "castello::Planner", "%1 to create, %2 to change, %3 to destroy")
+        .arg(sum.create)
+        .arg(sum.change)
+        .arg(sum.destroy);
 }
 
 } // namespace castello

@@ -5,6 +5,7 @@
 #include "model/castle/machine.h"
 #include "model/plan/filechange.h"
 #include "model/plan/observed.h"
+#include "model/plan/stepkinds.h"
 
 #include <QList>
 #include <QString>
@@ -19,41 +20,6 @@ namespace castello {
 /// Terraform's words.
 enum class Action { Create, Update, Replace, Delete, Read, NoOp };
 
-/// What a step does. One kind is one piece of work that a backend can be asked for, that is
-/// repeatable or can tell whether it happened, and that a person would name.
-enum class StepKind {
-    EnsureSecrets, ///< bundle exists, encrypted
-    EnsureImage, ///< per image storage: the image lies there
-    CreateVm, ///< create call and its task; ends with a configured, tagged VM that is off
-    ConfigureVm, ///< size, disks, network card and first address of a VM that exists
-    ResizeDisk, ///< every disk that is smaller than the castle says
-    StartVm,
-    AwaitMaintenance, ///< Talos answers without a config, and is the machine we planned
-    ApplyConfig,
-    AwaitTalos, ///< the machine's own API answers with the cluster's certificates
-    UpdateConfig, ///< a machine that has a config takes the one that the castle describes now
-    EjectIso, ///< Talos is on the disk: the VM no longer needs the ISO to start
-    Bootstrap, ///< once per cluster
-    AwaitEtcdMember,
-    FetchKubeconfig,
-    AwaitKubernetes, ///< readyz
-    AwaitReady, ///< the Kubernetes node is Ready
-    PushWorkloads, ///< the workloads repository has what the castle describes
-    InstallFlux, ///< its controllers run, in the castle's version
-    ConnectFlux, ///< Flux has its keys and reads the workloads repository
-    AwaitFlux, ///< one Kustomization is ready at the repository's newest revision
-    RemoveLonghorn, ///< with every volume; only where the castle does without it
-    KeepCertificates, ///< those of the web outlive the cluster that is destroyed
-    CordonAndDrain,
-    Uncordon, ///< takes back what we cordoned; what a person cordoned stays so
-    SnapshotEtcd, ///< a copy of etcd on this computer, before a control plane is taken away
-    LeaveEtcd,
-    DeleteKubernetesNode,
-    ShutDownVm, ///< the machine ends in order; StopVm pulls the plug
-    StopVm,
-    DestroyVm,
-};
-
 using StepId = QString; ///< `create-vm/worker-4`: stable, readable, unique in its plan
 
 struct Step
@@ -64,8 +30,11 @@ struct Step
     std::optional<MachineId> machine; ///< when the step is about a machine
     std::optional<HostRef>
         host; ///< where the machine's VM is or shall be; of EnsureImage, where the image goes
-    int vmid = 0; ///< of the machine's VM; 0 when the step is about none
-    int templateVmid = 0; ///< of CreateVm: the template that it clones; 0 = it takes an image
+    /// Of the machine's VM at its provider; empty when the step is about none, or when the provider
+    /// gives the VM that it makes an id of its own choice.
+    QString vm {};
+    QString
+        original {}; ///< of CreateVm: id of the template that it clones; empty = it takes an image
     QStringList storages; ///< of DestroyVm: where the VM has volumes
     ImagePath image = ImagePath::Import; ///< of EnsureImage and CreateVm: which; never Auto
     QList<StepId> after; ///< steps that must have succeeded before
@@ -132,10 +101,10 @@ struct Plan
 /// How many steps may hold a lock at a time: two that move disks on one host, else one.
 [[nodiscard]] int placesOf(const QString &lock);
 
-[[nodiscard]] QString toString(StepKind kind); ///< stable name, as in step ids: `create-vm`
-/// The inverse of toString; nothing for another word.
-[[nodiscard]] std::optional<StepKind> stepKindNamed(QStringView name);
 [[nodiscard]] QString toString(Action action); ///< stable name: `create`, `no-op`
 [[nodiscard]] QString title(const Step &step); ///< translated: “Create VM worker-4”
+
+/// The sum in words: “1 to create, 0 to change, 0 to destroy”, or that nothing changes.
+[[nodiscard]] QString summaryText(const Plan &plan);
 
 } // namespace castello

@@ -4,6 +4,7 @@
 
 #include "model/plan/ownership.h"
 #include "model/plan/plan.h"
+#include "model/providers/providerkind.h"
 
 #include <QHash>
 #include <QSet>
@@ -13,14 +14,6 @@
 
 namespace castello {
 
-/// Where a VM is or shall be.
-struct VmPlace
-{
-    HostRef host;
-    int vmid = 0;
-    friend bool operator==(const VmPlace &, const VmPlace &) = default;
-};
-
 struct PlanDraft
 {
     Castle castle;
@@ -28,7 +21,7 @@ struct PlanDraft
     QList<Machine> wanted;
     ObservedWorld world;
     Ownership ownership;
-    QMap<MachineId, VmPlace> places; ///< of the wanted machines
+    QMap<MachineId, VmRef> places; ///< of the wanted machines; no id where the provider chooses it
     /// Wanted machines that are there and cannot become what the castle says: they are destroyed
     /// and made again, one by one (changesteps.h).
     QSet<QUuid> remade;
@@ -36,9 +29,24 @@ struct PlanDraft
 
     PlanDraft(const Castle &castle, const ObservedWorld &world, Plan::Purpose purpose);
 
+    [[nodiscard]] const ProviderPlanner &plannerOf(const HostRef &host) const
+    {
+        return kindAt(castle, host).planner;
+    }
+
     /// Our VM of a machine, finished or not; null when there is none.
     [[nodiscard]] const ObservedVm *findVm(const MachineId &machine) const;
+    /// The VM that the machine will have: none while the one that is there has to go first.
+    [[nodiscard]] const ObservedVm *lastingVm(const MachineId &machine) const
+    {
+        return isRemade(machine) ? nullptr : findVm(machine);
+    }
     [[nodiscard]] bool isWanted(const MachineId &machine) const;
+    /// Whether its VM is whole, and is to last.
+    [[nodiscard]] bool isFinished(const MachineId &machine) const
+    {
+        return ownership.ours.contains(machine) && !isRemade(machine);
+    }
     [[nodiscard]] bool isRemade(const MachineId &machine) const
     {
         return remade.contains(machine.uuid);
@@ -54,10 +62,9 @@ struct PlanDraft
     [[nodiscard]] bool has(const StepId &id) const { return m_stepPlaces.contains(id); }
     /// Whether a step is about the machine.
     [[nodiscard]] bool touches(const MachineId &machine) const;
-    /// What there is one of: `home/pve/local-lvm`, or `home/nfs` when every host has the same.
-    [[nodiscard]] QString storageRef(const HostRef &host, const QString &storage) const;
 
-    /// Adds a step. Predecessors that the plan has no need of are left out.
+    /// Adds a step, with its provider's locks. Predecessors that the plan has no need of are left
+    /// out.
     StepId add(Step step, const QList<StepId> &after);
     /// Makes a step wait for one more; both must be in the plan.
     void addOrder(const StepId &before, const StepId &after);
@@ -76,12 +83,6 @@ private:
 [[nodiscard]] Step makeStep(StepKind kind, const QString &subject);
 /// A step about a VM, which it holds alone.
 [[nodiscard]] Step makeVmStep(
-    StepKind kind, const QString &subject, const MachineId &machine, const VmPlace &place);
-
-[[nodiscard]] QString vmLock(const VmPlace &place);
-/// What a step holds that makes or removes volumes on these storages: each of them, as Proxmox
-/// itself does, and one of the host's places.
-[[nodiscard]] QStringList volumeLocks(
-    const PlanDraft &draft, const HostRef &host, QStringList storages);
+    StepKind kind, const QString &subject, const MachineId &machine, const VmRef &place);
 
 } // namespace castello

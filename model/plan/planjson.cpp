@@ -45,11 +45,11 @@ QJsonObject toJson(const Step &step)
         object.insert(u"provider"_s, step.host->provider);
         object.insert(u"host"_s, step.host->host);
     }
-    if (step.vmid != 0) {
-        object.insert(u"vmid"_s, step.vmid);
+    if (!step.vm.isEmpty()) {
+        object.insert(u"vmid"_s, idToJson(step.vm));
     }
-    if (step.templateVmid != 0) {
-        object.insert(u"template"_s, step.templateVmid);
+    if (!step.original.isEmpty()) {
+        object.insert(u"template"_s, idToJson(step.original));
     }
     if (!step.storages.isEmpty()) {
         object.insert(u"storages"_s, QJsonArray::fromStringList(step.storages));
@@ -128,6 +128,21 @@ public:
         return values;
     }
 
+    QString id(const QString &key)
+    {
+        return m_object.value(key).isString() ? text(key) : QString::number(number(key));
+    }
+
+    StepKind stepKind(const QString &key)
+    {
+        const QString name = text(key);
+        const auto kind = stepKindNamed(name);
+        if (!kind) {
+            complain(u"“%1” cannot be “%2”"_s.arg(key, name));
+        }
+        return kind.value_or(StepKind::EnsureSecrets);
+    }
+
     /// The value of an enumeration whose names toString gives.
     template <class Enumeration, size_t count>
     Enumeration oneOf(const QString &key, const std::array<Enumeration, count> &values)
@@ -171,14 +186,6 @@ private:
     QString &m_fault;
 };
 
-constexpr auto kStepKinds = [] {
-    std::array<StepKind, size_t(StepKind::DestroyVm) + 1> kinds {};
-    for (size_t i = 0; i < kinds.size(); ++i) {
-        kinds[i] = StepKind(i);
-    }
-    return kinds;
-}();
-
 constexpr std::array kActions {
     Action::Create, Action::Update, Action::Replace, Action::Delete, Action::Read, Action::NoOp};
 
@@ -187,7 +194,7 @@ Step readStep(const QJsonValue &value, QString &fault)
     Reader reader(value, fault);
     Step step;
     step.id = reader.text(u"id"_s);
-    step.kind = reader.oneOf(u"kind"_s, kStepKinds);
+    step.kind = reader.stepKind(u"kind"_s);
     step.subject = reader.text(u"subject"_s);
     step.after = reader.texts(u"after"_s);
     step.locks = reader.texts(u"locks"_s);
@@ -201,10 +208,10 @@ Step readStep(const QJsonValue &value, QString &fault)
         step.host = HostRef {provider, reader.text(u"host"_s)};
     }
     if (reader.has(u"vmid"_s)) {
-        step.vmid = int(reader.number(u"vmid"_s));
+        step.vm = reader.id(u"vmid"_s);
     }
     if (reader.has(u"template"_s)) {
-        step.templateVmid = int(reader.number(u"template"_s));
+        step.original = reader.id(u"template"_s);
     }
     if (reader.has(u"storages"_s)) {
         step.storages = reader.texts(u"storages"_s);
@@ -280,6 +287,13 @@ Plan readPlan(const QJsonObject &object, QString &fault)
 }
 
 } // namespace
+
+QJsonValue idToJson(const QString &id)
+{
+    bool isNumber = false;
+    const int number = id.toInt(&isNumber);
+    return isNumber ? QJsonValue(number) : QJsonValue(id);
+}
 
 QByteArray planToJson(const Plan &plan)
 {

@@ -4,7 +4,12 @@
 
 #include "model/plan/plan.h"
 
+#include <QJsonValue>
+
 namespace castello {
+
+/// An id that a provider gave: as a number where it is one.
+[[nodiscard]] QJsonValue idToJson(const QString &id);
 
 /// A plan as JSON, for `--json` and for keeping. The names in it are stable and carry a version:
 /// readers refuse what they do not know.

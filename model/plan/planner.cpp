@@ -9,9 +9,9 @@
 #include "model/plan/machinesteps.h"
 #include "model/plan/plandraft.h"
 #include "model/plan/plannotes.h"
+#include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
 #include "model/plan/versionchecks.h"
-#include "model/providers/proxmox/vmids.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -47,28 +47,27 @@ Result<void> requireFreeGround(const PlanDraft &draft)
             continue;
         }
         if (const auto hidden = findHiddenVm(draft, machine.name)) {
-            return failure(ErrorCode::Unreachable,
-                Text::tr(
-                    "VM %1 on %2 could not be read and may be %3, which would be made a second "
-                    "time; see that its host answers, and try again. If the host is lost for good, "
-                    "take it "
-                    "out of the Proxmox cluster (pvecm delnode), or its machines out of the castle "
-                    "(absent: true)")
-                    .arg(hidden->vmid)
-                    .arg(hidden->host.toString(), machine.name),
-                hidden->trouble);
+            QStringList sentences {
+                Text::tr("VM %1 on %2 could not be read and may be %3, which would be made a "
+                         "second time; see that its host answers, and try again. If the host is "
+                         "lost for good, take its machines out of the castle (absent: true)")
+                    .arg(hidden->id, hidden->host.toString(), machine.name),
+                kindAt(draft.castle, hidden->host).words().lostHost};
+            sentences.removeAll(QString());
+            return failure(
+                ErrorCode::Unreachable, sentences.join(QLatin1StringView(". ")), hidden->trouble);
         }
         for (const ObservedVm &vm : draft.world.vms) {
-            const auto claim = readOwnershipClaim(vm.description);
+            const auto &claim = vm.claim;
             const bool isClaimed
                 = claim && claim->castle == draft.castleId && claim->machine == machine.id.uuid;
             const bool isOwn = own != nullptr && vm == *own;
-            if (!isOwn && (isClaimed || vm.smbiosUuid == machine.id.uuid)) {
+            if (!isOwn && (isClaimed || vm.identity() == machine.id.uuid)) {
                 return failure(ErrorCode::Conflict,
                     Text::tr("VM %1 may be %2, but is not surely ours, so that neither is touched; "
                              "settle what the note says "
                              "about it, or remove it")
-                        .arg(vm.vmid)
+                        .arg(vm.id)
                         .arg(machine.name),
                     disputeAbout(draft, vm));
             }
@@ -113,6 +112,15 @@ Result<void> prepare(PlanDraft &draft)
     return isFree ? checkQuorum(draft) : isFree;
 }
 
+/// A machine stays where its VM is; one that is to be made has no id yet.
+void placeWanted(PlanDraft &draft)
+{
+    for (const Machine &machine : std::as_const(draft.wanted)) {
+        const ObservedVm *vm = draft.lastingVm(machine.id);
+        draft.places.insert(machine.id, vm != nullptr ? vm->ref() : VmRef {machine.host, {}});
+    }
+}
+
 void addMachineChanges(PlanDraft &draft)
 {
     for (const Machine &machine : std::as_const(draft.wanted)) {
@@ -132,11 +140,12 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     if (auto prepared = prepare(draft); !prepared) {
         return std::unexpected(std::move(prepared).error());
     }
-    auto places = placeMachines(draft);
-    if (!places) {
-        return std::unexpected(std::move(places).error());
+    placeWanted(draft);
+    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+        if (auto placed = kindOf(provider).planner.place(draft, key); !placed) {
+            return std::unexpected(std::move(placed).error());
+        }
     }
-    draft.places = std::move(*places);
 
     addPreparation(draft);
     for (const Machine &machine : std::as_const(draft.wanted)) {
@@ -155,8 +164,12 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addGitOps(draft);
     addKeeping(draft);
     addMachineChanges(draft);
+    addResourceNotes(draft);
     addOwnershipNotes(draft);
     addPlacementNotes(draft);
+    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+        kindOf(provider).planner.addNotes(draft, key);
+    }
     addMachineNotes(draft);
     addEncryptionNote(draft);
     addVersionNotes(draft);

@@ -7,8 +7,8 @@
 namespace castello {
 
 /// What leads from the observed world to the castle. Errors: Conflict when our VMs belong to a
-/// castle of another name, when a VMID range is full, or when a disputed VM stands where a machine
-/// must be.
+/// castle of another name, when there is no place for a machine, or when a disputed VM stands where
+/// a machine must be.
 [[nodiscard]] Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world);
 
 /// Takes away everything that is recorded as ours on the VMs themselves, whatever the drawing says.

@@ -5,7 +5,6 @@
 #include "model/generate/storagemachines.h"
 #include "model/plan/hiddenvm.h"
 #include "model/plan/removalsteps.h"
-#include "model/providers/proxmox/machinedisks.h"
 
 #include <QCoreApplication>
 
@@ -25,7 +24,7 @@ struct Text
 /// `420 (worker-1, home/pve)`
 QString named(const ObservedVm &vm)
 {
-    return u"%1 (%2, %3)"_s.arg(QString::number(vm.vmid), vm.name, vm.host.toString());
+    return u"%1 (%2, %3)"_s.arg(vm.id, vm.name, vm.host.toString());
 }
 
 } // namespace
@@ -61,7 +60,8 @@ std::optional<ObservedVm> findHiddenVm(
         if (std::ranges::contains(machines, vm.name, &Machine::name)) {
             return !machine || vm.name == *machine;
         }
-        // Renamed: any of them. Some minutes after a host was lost Proxmox forgets the names there.
+        // Renamed: any of them. Some minutes after a host was lost its provider may forget the
+        // names there.
         return vm.tags.contains(ownershipTag(draft.castleId))
             || (vm.name.isEmpty() && mayBeOfCastle(vm, draft.castleId));
     };
@@ -95,38 +95,12 @@ void addOwnershipNotes(PlanDraft &draft)
 void addPlacementNotes(PlanDraft &draft)
 {
     for (const Machine &machine : std::as_const(draft.wanted)) {
-        const VmPlace place = draft.places.value(machine.id);
+        const VmRef place = draft.places.value(machine.id);
         if (place.host != machine.host) {
             draft.plan.notes.append(
                 Text::tr("%1 is on %2, the castle says %3; it stays where it is")
                     .arg(machine.name, place.host.toString(), machine.host.toString()));
         }
-        if (place.vmid != machine.preferredVmid && draft.findVm(machine.id) == nullptr) {
-            draft.plan.notes.append(Text::tr("VMID %1 is taken, so %2 gets %3")
-                    .arg(QString::number(machine.preferredVmid),
-                        machine.name,
-                        QString::number(place.vmid)));
-        }
-    }
-}
-
-/// No disk shrinks: what is on it would be lost.
-static void addDiskNotes(PlanDraft &draft)
-{
-    QStringList larger;
-    for (const Machine &machine : std::as_const(draft.wanted)) {
-        const ObservedVm vm = draft.ownership.ours.value(machine.id);
-        for (const DiskMatch &disk : matchDisks(machine, vm)) {
-            if (disk.isTooLarge() && !draft.isRemade(machine.id)) {
-                larger.append(u"%1 (%2 > %3)"_s.arg(
-                    machine.name, disk.found.toString(), disk.asked.toString()));
-            }
-        }
-    }
-    if (!larger.isEmpty()) {
-        draft.plan.notes.append(
-            Text::tr("disks never shrink, so that these stay larger than the castle says: %1")
-                .arg(larger.join(", "_L1)));
     }
 }
 
@@ -139,15 +113,7 @@ void addMachineNotes(PlanDraft &draft)
         if (machine.name != drawn.at(i).name) {
             renamed[machine.groupKey].append(machine.name);
         }
-        const ObservedVm vm = draft.ownership.ours.value(machine.id);
-        const bool isRemade = draft.isRemade(machine.id);
-        for (const QString &disk : isRemade ? QStringList() : surplusDisks(machine, vm)) {
-            draft.plan.notes.append(
-                Text::tr("%1 has the disk %2 (%3), which the castle does not ask for; it stays")
-                    .arg(machine.name, disk, vm.disks.value(disk).toString()));
-        }
     }
-    addDiskNotes(draft);
     for (const auto &[group, names] : renamed.asKeyValueRange()) {
         draft.plan.notes.append(
             Text::tr("machines of %1 keep the names that they were made with: %2")
@@ -184,6 +150,17 @@ void addLossNotes(PlanDraft &draft)
             "wait until Longhorn has copied")
                 .arg(going)
                 .arg(longhorn->replicas));
+    }
+}
+
+void addResourceNotes(PlanDraft &draft)
+{
+    for (const Step &step : std::as_const(draft.plan.steps)) {
+        const bool isResource
+            = step.kind == StepKind::CreateResource || step.kind == StepKind::DeleteResource;
+        if (isResource && !step.machine) {
+            draft.plan.notes.append(title(step));
+        }
     }
 }
 

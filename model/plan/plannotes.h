@@ -23,14 +23,16 @@ namespace castello {
 /// the foreign ones, because somebody may expect them to go.
 void addOwnershipNotes(PlanDraft &draft);
 
-/// Machines that are not where the castle would put them: another host, another VMID.
+/// Machines that are on another host than the castle says.
 void addPlacementNotes(PlanDraft &draft);
 
-/// What of the machines that are there the castle says otherwise, and what stays so all the same:
-/// names, disks that nobody asks for, and disks that are larger than asked for.
+/// Names that machines keep although the castle says others.
 void addMachineNotes(PlanDraft &draft);
 
 /// That the castle refuses what is planned, and that Longhorn's data may go; call it last.
 void addLossNotes(PlanDraft &draft);
+
+/// What is made or deleted for the castle as a whole, which no machine's change tells.
+void addResourceNotes(PlanDraft &draft);
 
 } // namespace castello

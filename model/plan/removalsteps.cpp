@@ -21,11 +21,6 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(castello::Planner)
 };
 
-VmPlace placeOf(const ObservedVm &vm)
-{
-    return {vm.host, vm.vmid};
-}
-
 // Another machine that stays bears the name: then the Kubernetes node is that machine's.
 bool isNameOfAnother(const PlanDraft &draft, const MachineId &going, const QString &name)
 {
@@ -52,7 +47,7 @@ QList<StepId> addRemoval(PlanDraft &draft,
     const QStringList &locks)
 {
     const ObservedVm &vm = *draft.findVm(machine);
-    Step step = makeVmStep(kind, removalSubject(draft, machine), machine, placeOf(vm));
+    Step step = makeVmStep(kind, removalSubject(draft, machine), machine, vm.ref());
     step.locks = locks;
     return {draft.add(std::move(step), after)};
 }
@@ -100,8 +95,8 @@ StepId addControlPlaneRemoval(
 
 bool couldBe(const ObservedVm &vm, const MachineId &machine, const QString &name)
 {
-    const auto claim = readOwnershipClaim(vm.description);
-    return vm.name == name || vm.smbiosUuid == machine.uuid
+    const auto &claim = vm.claim;
+    return vm.name == name || vm.identity() == machine.uuid
         || (claim && (claim->machine == machine.uuid || claim->machineName == name));
 }
 
@@ -123,17 +118,15 @@ std::optional<MachineId> machineNamed(const PlanDraft &draft, const QString &nam
 
 QString recordedName(const PlanDraft &draft, const MachineId &machine)
 {
-    return readOwnershipClaim(draft.findVm(machine)->description)->machineName;
+    return draft.findVm(machine)->claim->machineName;
 }
 
 MachineRole recordedRole(const PlanDraft &draft, const MachineId &machine)
 {
+    const int ordinal = recordedName(draft, machine).section(u'-', -1).toInt();
     for (const Group &group : draft.castle.groups) {
-        const int last = std::max(group.count, group.vmids.last - group.vmids.first + 1);
-        for (int ordinal = 1; ordinal <= last; ++ordinal) {
-            if (machineId(draft.castleId, group.id, ordinal) == machine) {
-                return group.role;
-            }
+        if (machineId(draft.castleId, group.id, ordinal) == machine) {
+            return group.role;
         }
     }
     return draft.isEtcdMember(machine) ? MachineRole::ControlPlane : MachineRole::Worker;
@@ -156,11 +149,10 @@ void addStopAndDestroy(
     const ObservedVm &vm = *draft.findVm(machine);
     QList<StepId> last = after;
     if (vm.isRunning) {
-        last = {draft.add(makeVmStep(StepKind::StopVm, subject, machine, placeOf(vm)), last)};
+        last = {draft.add(makeVmStep(StepKind::StopVm, subject, machine, vm.ref()), last)};
     }
-    Step destroy = makeVmStep(StepKind::DestroyVm, subject, machine, placeOf(vm));
+    Step destroy = makeVmStep(StepKind::DestroyVm, subject, machine, vm.ref());
     destroy.storages = vm.storages;
-    destroy.locks += volumeLocks(draft, vm.host, vm.storages);
     draft.add(std::move(destroy), last);
 }
 
@@ -171,7 +163,7 @@ QString removalSubject(const PlanDraft &draft, const MachineId &machine)
     const bool isShared = std::ranges::count_if(all, [&](const MachineId &other) {
         return recordedName(draft, other) == name;
     }) > 1;
-    return isShared ? u"%1.%2"_s.arg(name).arg(draft.findVm(machine)->vmid) : name;
+    return isShared ? u"%1.%2"_s.arg(name).arg(draft.findVm(machine)->id) : name;
 }
 
 MachineChange deletionOf(const PlanDraft &draft, const MachineId &machine, const QString &reason)
@@ -179,7 +171,7 @@ MachineChange deletionOf(const PlanDraft &draft, const MachineId &machine, const
     const ObservedVm &vm = *draft.findVm(machine);
     MachineChange change {recordedName(draft, machine), machine, Action::Delete, reason, {}, {}};
     change.attributes
-        = {{u"host"_s, vm.host.toString(), {}}, {u"vmid"_s, QString::number(vm.vmid), {}}};
+        = {{u"host"_s, vm.host.toString(), {}}, {kindAt(draft.castle, vm.host).idKey, vm.id, {}}};
     for (const auto &[disk, size] : vm.disks.asKeyValueRange()) {
         change.losses.append(Text::tr("everything on disk %1 (%2)").arg(disk, size.toString()));
     }
@@ -210,7 +202,9 @@ void addRemovals(PlanDraft &draft)
         return;
     }
     for (const Machine &machine : std::as_const(draft.wanted)) {
-        const StepId joins = stepId(StepKind::ApplyConfig, machine.name);
+        const bool joinsAtBirth = kindAt(draft.castle, machine.host).platform.readsUserData;
+        const StepId joins
+            = stepId(joinsAtBirth ? StepKind::CreateVm : StepKind::ApplyConfig, machine.name);
         if (machine.role == MachineRole::ControlPlane && draft.has(joins)) {
             draft.addOrder(previous, joins);
         }
@@ -248,8 +242,8 @@ void orderSuccessors(PlanDraft &draft)
         const ObservedVm &vm = *draft.findVm(going);
         for (const Machine &machine : std::as_const(draft.wanted)) {
             const StepId creates = stepId(StepKind::CreateVm, machine.name);
-            const bool succeeds = machine.name == recordedName(draft, going)
-                || addressInIpConfig(vm.ipConfig) == machine.address();
+            const bool succeeds
+                = machine.name == recordedName(draft, going) || vm.address == machine.address();
             if (succeeds && draft.has(creates)) {
                 draft.addOrder(stepId(StepKind::DestroyVm, removalSubject(draft, going)), creates);
             }

@@ -40,7 +40,7 @@ void orderSuccessors(PlanDraft &draft);
 void addStopAndDestroy(
     PlanDraft &draft, const MachineId &machine, const QString &subject, const QList<StepId> &after);
 
-/// A subject for the steps of a machine that goes: its name, with the VMID when another has that
+/// A subject for the steps of a machine that goes: its name, with its VM's id when another has that
 /// name.
 [[nodiscard]] QString removalSubject(const PlanDraft &draft, const MachineId &machine);
 

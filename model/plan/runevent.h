@@ -19,6 +19,9 @@ enum class StepState {
     Skipped, ///< never started, because the run was ending: cancelled, or failed elsewhere
 };
 
+/// Stable, as in journals and `--json`: `succeeded`.
+[[nodiscard]] QString nameOf(StepState state);
+
 /// One thing that happened in a run, for a display.
 struct RunEvent
 {

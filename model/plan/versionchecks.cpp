@@ -45,8 +45,10 @@ bool changesPodNetwork(const Castle &castle, const QStringList &settings)
 
 QString upgradeCommand(const PlanDraft &draft, const Machine &machine)
 {
-    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(machine.address().toString(),
-        installerImage(schematicOf(draft.castle), draft.castle.versions.talos));
+    const IpAddress address
+        = draft.world.machines.value(machine.id).address.value_or(machine.address());
+    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(address.toString(),
+        installerImage(draft.castle, kindAt(draft.castle, machine.host).platform));
 }
 
 } // namespace

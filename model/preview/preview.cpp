@@ -5,9 +5,7 @@
 #include "model/castle/machine.h"
 #include "model/edit/itempath.h"
 #include "model/generate/flux/fluxitems.h"
-#include "model/generate/flux/generateflux.h"
-#include "model/generate/site/generatesites.h"
-#include "model/generate/talos/generatetalos.h"
+#include "model/generate/generators.h"
 #include "model/preview/placeholders.h"
 
 #include <algorithm>
@@ -18,9 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr auto kInfrastructure = "infrastructure/"_L1;
-constexpr auto kWorkloads = "workloads/"_L1;
-constexpr auto kSites = "sites/"_L1;
 constexpr auto kMachines = "infrastructure/talos/machines/"_L1;
 
 void add(Preview &preview, QLatin1StringView repository, Result<QList<GeneratedFile>> made)
@@ -36,18 +31,6 @@ void add(Preview &preview, QLatin1StringView repository, Result<QList<GeneratedF
         }
         preview.files.append(std::move(file));
     }
-}
-
-/// The castle without machines that have no address yet: the generators need one of each.
-Castle withAddressedMachines(Castle castle)
-{
-    castle.groups.removeIf([](const Group &group) {
-        return group.addresses.isEmpty()
-            || std::ranges::any_of(group.addresses, [&group](const AddressRange &range) {
-                   return group.count > 0 && !range.at(quint64(group.count - 1));
-               });
-    });
-    return castle;
 }
 
 QString machineItem(const Castle &castle, const QString &name)
@@ -85,9 +68,9 @@ QString wantedFile(const Castle &castle, const Preview &preview, const QString &
     case ItemKind::Group:
         return kMachines + firstMachineOf(castle, item) + ".yaml"_L1;
     case ItemKind::Flux:
-        return firstBelow(preview, kWorkloads + "clusters/"_L1);
+        return firstBelow(preview, kWorkloadsFolder + "clusters/"_L1);
     case ItemKind::Repository:
-        return item.endsWith("workloads"_L1) ? firstBelow(preview, kWorkloads) : QString();
+        return item.endsWith("workloads"_L1) ? firstBelow(preview, kWorkloadsFolder) : QString();
     case ItemKind::App:
         return u"workloads/apps/%1/%2/%2.yaml"_s.arg(castle.name, keyOf(item));
     default:
@@ -115,13 +98,12 @@ Preview previewOf(const Castle &castle, const QByteArray &castleText, const QStr
 {
     Preview preview;
     preview.castleFile
-        = kInfrastructure + (fileName.isEmpty() ? castle.name + ".castle.yaml"_L1 : fileName);
+        = kInfrastructureFolder + (fileName.isEmpty() ? castle.name + ".castle.yaml"_L1 : fileName);
     preview.files.append({preview.castleFile, castleText, Sensitivity::Public});
-    add(preview,
-        kInfrastructure,
-        generateTalos(withAddressedMachines(castle), placeholderSecrets(), placeholderAdmin()));
-    add(preview, kWorkloads, generateFlux(castle));
-    add(preview, kSites, generateSites(castle));
+    const GeneratorInput input {castle, placeholderSecrets(), placeholderAdmin()};
+    for (const Generator &generator : generators()) {
+        add(preview, generator.folder, generator.generate(input));
+    }
     std::ranges::sort(preview.files, {}, &GeneratedFile::path);
     return preview;
 }
@@ -131,13 +113,13 @@ QString itemOfFile(const Castle &castle, const QString &file)
     if (file.startsWith(kMachines)) {
         return machineItem(castle, file.sliced(kMachines.size()).chopped(5));
     }
-    if (file.startsWith(kSites)) {
+    if (file.startsWith(kSitesFolder)) {
         return appPath(file.section(u'/', 1, 1));
     }
-    if (!file.startsWith(kWorkloads)) {
+    if (!file.startsWith(kWorkloadsFolder)) {
         return {};
     }
-    const QString folder = kWorkloads + "apps/"_L1 + castle.name + u'/';
+    const QString folder = kWorkloadsFolder + "apps/"_L1 + castle.name + u'/';
     const QString app = file.startsWith(folder) ? file.section(u'/', 3, 3) : QString();
     if (castle.apps.contains(app)) {
         return appPath(app);
@@ -148,7 +130,7 @@ QString itemOfFile(const Castle &castle, const QString &file)
         }
     }
     const bool isOfFlux = castle.gitops.workloads && !castle.versions.flux.isEmpty()
-        && !file.startsWith(kWorkloads + "apps/"_L1);
+        && !file.startsWith(kWorkloadsFolder + "apps/"_L1);
     return isOfFlux ? u"versions.flux"_s : u"gitops.workloads"_s;
 }
 

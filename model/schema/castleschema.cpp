@@ -57,8 +57,18 @@ Result<CastleSchema> CastleSchema::parse(QByteArrayView json, const QString &lan
     return schema;
 }
 
+CastleSchema CastleSchema::withProviderTypes(const QMap<QString, QString> &types) const
+{
+    CastleSchema schema = *this;
+    schema.m_providerTypes = types;
+    return schema;
+}
+
 CastleSchema::Place CastleSchema::resolve(const YamlValue *schema) const
 {
+    if (const YamlValue *types = schema->find(u"oneOf"); types && !types->items().isEmpty()) {
+        schema = &types->items().first();
+    }
     const YamlValue *reference = schema->find(u"$ref");
     if (!reference) {
         return {schema, schema, {}};
@@ -75,6 +85,9 @@ std::optional<CastleSchema::Place> CastleSchema::placeOf(const QStringList &path
         const YamlValue *next = place.target->find(u"properties", key);
         if (!next) {
             next = place.target->find(u"additionalProperties");
+        }
+        if (next && next->find(u"oneOf") && m_providerTypes.contains(key)) {
+            next = m_root.find(u"$defs", m_providerTypes.value(key));
         }
         if (!next || !next->isMapping()) {
             return {};

@@ -6,6 +6,7 @@
 #include "model/yaml/yamlvalue.h"
 
 #include <QByteArrayView>
+#include <QMap>
 #include <QStringList>
 
 #include <optional>
@@ -65,6 +66,10 @@ public:
     /// (no JSON object).
     [[nodiscard]] static Result<CastleSchema> parse(QByteArrayView json, const QString &language);
 
+    /// The same, in which each provider has the fields of its type (key → type); others have those
+    /// of the first.
+    [[nodiscard]] CastleSchema withProviderTypes(const QMap<QString, QString> &types) const;
+
     /// What stands at a path of the document, any names where the schema has any names; nothing
     /// when the schema knows no such path.
     [[nodiscard]] std::optional<SchemaField> field(const QStringList &path) const;
@@ -90,6 +95,7 @@ private:
 
     YamlValue m_root;
     QString m_language;
+    QMap<QString, QString> m_providerTypes;
 };
 
 } // namespace castello

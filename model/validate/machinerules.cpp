@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/talosrelease.h"
 #include "model/edit/alterations.h"
+#include "model/providers/providerkind.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
@@ -22,9 +23,6 @@ struct MachineRulesText
     Q_DECLARE_TR_FUNCTIONS(castello::Validate)
 };
 
-/// Source: Proxmox VE API, vmid of POST /nodes/{node}/qemu.
-constexpr int kFirstVmid = 100;
-constexpr int kLastVmid = 999999999;
 /// Source: Talos v1.13 documentation, system requirements.
 constexpr Mebibytes kSmallestSystemDisk = Mebibytes::fromGibibytes(10);
 constexpr Mebibytes kSmallestDataDisk = Mebibytes::fromGibibytes(1);
@@ -44,13 +42,6 @@ void checkHost(
             MachineRulesText::tr("There is no provider “%1”; known are: %2")
                 .arg(host.provider, castle.providers.keys().join(u", "_s)));
     }
-}
-
-bool shareAProvider(const Group &a, const Group &b)
-{
-    return std::ranges::any_of(a.hosts, [&b](const HostRef &host) {
-        return std::ranges::contains(b.hosts, host.provider, &HostRef::provider);
-    });
 }
 
 void checkSize(MachineRole role,
@@ -88,30 +79,6 @@ void checkCores(
             {},
             quickfix::write(path, QString::number(kControlPlaneCores)));
     }
-}
-
-/// QEMU's types that lack what x86-64-v2 asks for (SSE 4.2, POPCNT), and what Proxmox calls its
-/// default. Source: x86-64 psABI, micro-architecture levels; Talos v1.13 system requirements.
-bool isOldProcessor(const QString &type)
-{
-    static const QStringList old {u"486"_s,
-        u"athlon"_s,
-        u"Conroe"_s,
-        u"core2duo"_s,
-        u"coreduo"_s,
-        u"kvm32"_s,
-        u"kvm64"_s,
-        u"Opteron_G1"_s,
-        u"Opteron_G2"_s,
-        u"Opteron_G3"_s,
-        u"Penryn"_s,
-        u"pentium"_s,
-        u"pentium2"_s,
-        u"pentium3"_s,
-        u"phenom"_s,
-        u"qemu32"_s,
-        u"qemu64"_s};
-    return old.contains(type);
 }
 
 QString machineName(const Group &group, int ordinal)
@@ -191,9 +158,8 @@ void checkHosts(const Castle &castle, Findings &findings)
         if (group.hosts.isEmpty()) {
             findings.error("hosts-missing",
                 path,
-                MachineRulesText::tr(
-                    "“%1” has no host to live on; name one, for example [home/pve]")
-                    .arg(group.key),
+                MachineRulesText::tr("“%1” has no host to live on; name one, for example [home/%2]")
+                    .arg(group.key, kindsOf(castle).first()->usualHost),
                 {},
                 quickfix::placeGroup(castle, group.key));
         }
@@ -211,116 +177,12 @@ void checkHosts(const Castle &castle, Findings &findings)
     }
 }
 
-/// By its form: PEM or its base64 alone, DER inside. Whether it can be used is known when it is.
-static bool isCertificate(const QString &text)
-{
-    static const QRegularExpression label(u"-----(BEGIN|END) CERTIFICATE-----"_s);
-    const QByteArray base64 = QString(text).remove(label).simplified().remove(u' ').toLatin1();
-    const auto der
-        = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
-    return der.decodingStatus == QByteArray::Base64DecodingStatus::Ok
-        && der.decoded.startsWith('\x30') && der.decoded.size() > 100;
-}
-
-void checkProviders(const Castle &castle, Findings &findings)
-{
-    static const QRegularExpression url(
-        uR"(\Ahttps://(?:[\w.-]+|\[[0-9a-fA-F:]+\])(?::\d{1,5})?/?\z)"_s);
-    static const QRegularExpression fingerprint(uR"(\A[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){31}\z)"_s);
-    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
-        const QStringList path {u"providers"_s, key};
-        if (!url.match(provider.url).hasMatch()) {
-            findings.error("provider-url",
-                path + QStringList {u"url"_s},
-                MachineRulesText::tr("This is not the address of a Proxmox server; write it like "
-                                     "https://192.168.1.10:8006"));
-        }
-        if (!provider.fingerprint.isEmpty()
-            && !fingerprint.match(provider.fingerprint).hasMatch()) {
-            findings.error("provider-fingerprint",
-                path + QStringList {u"fingerprint"_s},
-                MachineRulesText::tr(
-                    "This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal "
-                    "digits with colons"));
-        }
-        if (!provider.authority.isEmpty() && !isCertificate(provider.authority)) {
-            findings.error("provider-authority",
-                path + QStringList {u"authority"_s},
-                MachineRulesText::tr("This is not a certificate; write what stands in "
-                                     "/etc/pve/pve-root-ca.pem of the server"));
-        }
-    }
-    for (const Group &group : castle.groups) {
-        for (const HostRef &host : group.hosts) {
-            const auto provider = castle.providers.constFind(host.provider);
-            for (const auto &[network, range] : group.addresses.asKeyValueRange()) {
-                if (provider != castle.providers.cend() && !provider->bridges.contains(network)) {
-                    findings.error("bridge-missing",
-                        {u"providers"_s, host.provider, u"bridges"_s},
-                        MachineRulesText::tr(
-                            "“%1” is used by “%2”, and there is no bridge for it here")
-                            .arg(network, group.key),
-                        {},
-                        quickfix::addBridge(castle, host.provider, network));
-                }
-            }
-        }
-    }
-}
-
-void checkVmids(const Castle &castle, Findings &findings)
-{
-    for (qsizetype i = 0; i < castle.groups.size(); ++i) {
-        const Group &group = castle.groups.at(i);
-        const QStringList path {u"groups"_s, group.key, u"vmids"_s};
-        if (group.vmids.first < kFirstVmid || group.vmids.last > kLastVmid) {
-            findings.error("vmids-bounds",
-                path,
-                MachineRulesText::tr("Proxmox has VMIDs from %1 to %2")
-                    .arg(kFirstVmid)
-                    .arg(kLastVmid),
-                {},
-                quickfix::takeFreeVmids(castle, group.key));
-        }
-        if (group.vmids.last - group.vmids.first + 1 < group.count) {
-            findings.error("vmids-too-few",
-                path,
-                MachineRulesText::tr(
-                    "This range is too small for %n machine(s)", nullptr, group.count),
-                {},
-                quickfix::takeFreeVmids(castle, group.key));
-        }
-        for (const Group &other : castle.groups.first(i)) {
-            const bool overlap
-                = group.vmids.first <= other.vmids.last && other.vmids.first <= group.vmids.last;
-            if (overlap && shareAProvider(group, other)) {
-                findings.error("vmids-overlap",
-                    path,
-                    MachineRulesText::tr("“%1” has VMID %2 as well; take ranges that do not meet")
-                        .arg(other.key)
-                        .arg(std::max(group.vmids.first, other.vmids.first)),
-                    {},
-                    quickfix::takeFreeVmids(castle, group.key));
-            }
-        }
-    }
-}
-
 void checkSizes(const Castle &castle, Findings &findings)
 {
     for (const Group &group : castle.groups) {
         const QStringList path {u"groups"_s, group.key};
         checkSize(group.role, group.memory, group.systemDisk, path, findings);
         checkCores(group.role, group.cores, path + QStringList {u"cores"_s}, findings);
-        if (isOldProcessor(group.cpuType)) {
-            const QStringList type = path + QStringList {u"cpuType"_s};
-            findings.error("cpu-type",
-                type,
-                MachineRulesText::tr("Talos does not run on a processor like %1")
-                    .arg(group.cpuType),
-                {},
-                quickfix::remove(type, MachineRulesText::tr("Take the usual type")));
-        }
         for (const auto &[ordinal, difference] : group.overrides.asKeyValueRange()) {
             const QStringList machine
                 = path + QStringList {u"machines"_s, machineName(group, ordinal)};

@@ -6,20 +6,16 @@
 
 namespace castello {
 
-using namespace Qt::StringLiterals;
-
 int countObstacles(const QList<Diagnostic> &findings, Plan::Purpose purpose)
 {
-    static const QStringList ofDestroy {u"contract-unsupported"_s, // no Talos could be asked
-        u"hosts-missing"_s, // its VMIDs are looked for where its hosts are
-        u"provider-authority"_s,
-        u"provider-fingerprint"_s,
-        u"provider-names"_s,
-        u"provider-unknown"_s,
-        u"provider-url"_s};
-    return int(std::ranges::count_if(findings, [purpose](const Diagnostic &finding) {
+    const auto barsDestroy = [](const QString &rule) {
+        return rule == u"contract-unsupported" // no Talos could be asked
+            || rule == u"hosts-missing" // its VMs are looked for where its hosts are
+            || rule.startsWith(u"provider-"); // about the way there
+    };
+    return int(std::ranges::count_if(findings, [&](const Diagnostic &finding) {
         return finding.severity == Severity::Error
-            && (purpose == Plan::Purpose::Deploy || ofDestroy.contains(finding.rule));
+            && (purpose == Plan::Purpose::Deploy || barsDestroy(finding.rule));
     }));
 }
 

@@ -21,12 +21,12 @@ struct QuickFixText
     Q_DECLARE_TR_FUNCTIONS(castello::Validate)
 };
 
+} // namespace
+
 Fix ifChanged(const QString &title, const Castle &before, const Castle &after)
 {
     return before == after ? Fix() : changeBetween(title, before, after);
 }
-
-} // namespace
 
 Fix addControlPlanes(const Castle &castle)
 {
@@ -85,7 +85,7 @@ Fix spreadGroup(const Castle &castle, const QString &group)
         difference.host.reset();
     }
     spread.overrides.removeIf([](auto entry) { return entry.value() == MachineOverride(); });
-    addBridges(after, spread);
+    connectProviders(after, spread);
     return ifChanged(QuickFixText::tr("Spread %1 over all hosts").arg(group), castle, after);
 }
 
@@ -118,16 +118,6 @@ Fix addEndpoint(const Castle &castle)
     const auto &address = endpoint.vip ? endpoint.vip : endpoint.address;
     return address ? ifChanged(QuickFixText::tr("Use %1").arg(address->toString()), castle, after)
                    : Fix();
-}
-
-Fix addBridge(const Castle &castle, const QString &provider, const QString &network)
-{
-    Castle after = castle;
-    for (const Group &group : castle.groups) {
-        addBridges(after, group);
-    }
-    const QString bridge = after.providers.value(provider).bridges.value(network);
-    return ifChanged(QuickFixText::tr("Use %1").arg(bridge), castle, after);
 }
 
 Fix addVersion(const Castle &castle, const QString &component)
@@ -165,16 +155,6 @@ Fix moveAway(const Castle &castle, const AddressUse &use)
         return takeFreeAddresses(castle, use.path.at(1), use.network);
     }
     return use.path.first() == u"cluster" ? addEndpoint(castle) : Fix();
-}
-
-Fix takeFreeVmids(const Castle &castle, const QString &group)
-{
-    Castle after = castle;
-    Group &changed = *groupAt(after, group);
-    changed.vmids = grownVmids(castle, changed, std::max(changed.count, 1));
-    return ifChanged(QuickFixText::tr("Use %1-%2").arg(changed.vmids.first).arg(changed.vmids.last),
-        castle,
-        after);
 }
 
 Fix addLonghornDisks(const Castle &castle)

@@ -24,7 +24,6 @@ using Fix = std::optional<DocumentChange>;
 /// To the first network with room; a network comes with it when there is none.
 [[nodiscard]] Fix connectGroup(const Castle &castle, const QString &group);
 [[nodiscard]] Fix addEndpoint(const Castle &castle);
-[[nodiscard]] Fix addBridge(const Castle &castle, const QString &provider, const QString &network);
 [[nodiscard]] Fix addVersion(const Castle &castle, const QString &component);
 /// Enough addresses for a group, of its own.
 [[nodiscard]] Fix takeFreeAddresses(
@@ -32,8 +31,9 @@ using Fix = std::optional<DocumentChange>;
 /// Another place for what has an address of something else: a group can take others, and so can the
 /// endpoint; what the network has is a fact.
 [[nodiscard]] Fix moveAway(const Castle &castle, const AddressUse &use);
-[[nodiscard]] Fix takeFreeVmids(const Castle &castle, const QString &group);
 [[nodiscard]] Fix addLonghornDisks(const Castle &castle);
+/// What leads from one castle to the other, if they differ.
+[[nodiscard]] Fix ifChanged(const QString &title, const Castle &before, const Castle &after);
 /// One value, with the title “Write …”.
 [[nodiscard]] Fix write(const QStringList &path, const QString &yaml);
 [[nodiscard]] Fix remove(const QStringList &path, const QString &title);

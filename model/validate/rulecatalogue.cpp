@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/validate/rulecatalogue.h"
 
+#include "model/providers/providerkind.h"
+
 #include <QCoreApplication>
 
 #include <array>
@@ -10,15 +12,7 @@ namespace castello {
 
 namespace {
 
-struct Entry
-{
-    const char *id;
-    Severity severity;
-    const char *source;
-    const char *finds;
-};
-
-constexpr std::array kEntries = std::to_array<Entry>({
+constexpr std::array kEntries = std::to_array<RuleEntry>({
     {"address-duplicate",
         Severity::Error,
         "IP",
@@ -70,11 +64,6 @@ constexpr std::array kEntries = std::to_array<Entry>({
         "Castello",
         QT_TRANSLATE_NOOP(
             "castello::RuleCatalogue", "a value that cannot be what its key asks for")},
-    {"bridge-missing",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a used network without a bridge at a provider")},
     {"certificate-challenge",
         Severity::Error,
         "cert-manager",
@@ -109,11 +98,6 @@ constexpr std::array kEntries = std::to_array<Entry>({
         Severity::Warning,
         "Talos",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a control plane with one core")},
-    {"cpu-type",
-        Severity::Error,
-        "Talos",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a processor type on which Talos does not run")},
     {"data-disk-name",
         Severity::Error,
         "Talos",
@@ -177,7 +161,7 @@ constexpr std::array kEntries = std::to_array<Entry>({
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "two groups of one identity")},
     {"hosts-missing",
         Severity::Error,
-        "Proxmox VE",
+        "Castello",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a group without hosts")},
     {"ingress-without-pool",
         Severity::Error,
@@ -209,10 +193,6 @@ constexpr std::array kEntries = std::to_array<Entry>({
         Severity::Error,
         "Kubernetes",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a label that a worker may not give itself")},
-    {"linked-clone-unused",
-        Severity::Warning,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "linked clones of no template")},
     {"longhorn-disk-missing",
         Severity::Error,
         "Longhorn",
@@ -277,27 +257,10 @@ constexpr std::array kEntries = std::to_array<Entry>({
         Severity::Error,
         "IP",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a load balancer pool in no network")},
-    {"provider-authority",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "text that is no certificate")},
-    {"provider-fingerprint",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "text that is no SHA-256 fingerprint")},
-    {"provider-names",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
-            "a pool, storage, bridge or host called as nothing in Proxmox can be")},
     {"provider-unknown",
         Severity::Error,
-        "Proxmox VE",
+        "Castello",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a host of a provider that is not there")},
-    {"provider-url",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "an address that is not https://")},
     {"secret-in-clear",
         Severity::Error,
         "Castello",
@@ -327,21 +290,6 @@ constexpr std::array kEntries = std::to_array<Entry>({
         Severity::Error,
         "Talos",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a Talos version without known pairs")},
-    {"template-and-image",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a template, and an image that would not be used")},
-    {"template-name",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "text that is neither name nor VMID of a template")},
-    {"template-one-host",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a template by VMID, and machines on other hosts")},
     {"traefik-address",
         Severity::Error,
         "MetalLB",
@@ -358,18 +306,6 @@ constexpr std::array kEntries = std::to_array<Entry>({
         Severity::Error,
         "Castello",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a component whose version is not locked")},
-    {"vmids-bounds",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "VMIDs that Proxmox does not have")},
-    {"vmids-overlap",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "groups of one provider that share VMIDs")},
-    {"vmids-too-few",
-        Severity::Error,
-        "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a VMID range smaller than the count")},
     {"wrong-type",
         Severity::Error,
         "Castello",
@@ -385,13 +321,20 @@ constexpr std::array kEntries = std::to_array<Entry>({
 
 QList<RuleInfo> ruleCatalogue()
 {
+    QList<RuleEntry> entries(kEntries.begin(), kEntries.end());
+    for (const ProviderKind *kind : providerKinds()) {
+        if (kind->rules != nullptr) {
+            std::ranges::copy(kind->rules(), std::back_inserter(entries));
+        }
+    }
     QList<RuleInfo> rules;
-    for (const Entry &entry : kEntries) {
+    for (const RuleEntry &entry : std::as_const(entries)) {
         rules.append({QString::fromLatin1(entry.id),
             entry.severity,
             QString::fromUtf8(entry.source),
             QCoreApplication::translate("castello::RuleCatalogue", entry.finds)});
     }
+    std::ranges::sort(rules, {}, &RuleInfo::id);
     return rules;
 }
 

@@ -15,6 +15,15 @@ struct RuleInfo
     QString finds; ///< translated
 };
 
+/// The same as it stands in a table.
+struct RuleEntry
+{
+    const char *id;
+    Severity severity;
+    const char *source;
+    const char *finds; ///< to be translated in the context `castello::RuleCatalogue`
+};
+
 /// Every rule that a castle is held against, by id.
 [[nodiscard]] QList<RuleInfo> ruleCatalogue();
 

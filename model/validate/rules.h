@@ -67,8 +67,6 @@ void checkForeignAddresses(const Castle &castle, Findings &findings);
 void checkControlPlanes(const Castle &castle, Findings &findings);
 void checkFailureDomains(const Castle &castle, Findings &findings);
 void checkHosts(const Castle &castle, Findings &findings);
-void checkProviders(const Castle &castle, Findings &findings);
-void checkVmids(const Castle &castle, Findings &findings);
 void checkSizes(const Castle &castle, Findings &findings);
 void checkDataDisks(const Castle &castle, Findings &findings);
 void checkDiskEncryption(const Castle &castle, Findings &findings);
@@ -85,12 +83,6 @@ void checkRegistryMirrors(const Castle &castle, Findings &findings);
 // apprules.cpp
 void checkIngress(const Castle &castle, Findings &findings);
 void checkApps(const Castle &castle, Findings &findings);
-
-// providernamerules.cpp
-void checkProviderNames(const Castle &castle, Findings &findings);
-
-// templaterules.cpp
-void checkTemplates(const Castle &castle, Findings &findings);
 
 [[nodiscard]] bool isDnsLabel(QStringView text);
 /// Labels with dots between them: `blog.example.org`.

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/validate/validate.h"
 
+#include "model/providers/providerkind.h"
 #include "model/validate/rules.h"
 #include "model/yaml/yamlpath.h"
-
-#include <QCoreApplication>
 
 #include <array>
 
@@ -13,7 +12,14 @@ namespace castello {
 
 namespace {
 
-constexpr std::array<Rule, 38> kRules {
+void checkProviders(const Castle &castle, Findings &findings)
+{
+    for (const ProviderKind *kind : kindsOf(castle)) {
+        kind->validate(castle, findings);
+    }
+}
+
+constexpr std::array kRules {
     checkNames,
     checkGroupIds,
     checkGitRemotes,
@@ -37,14 +43,11 @@ constexpr std::array<Rule, 38> kRules {
     checkFailureDomains,
     checkHosts,
     checkProviders,
-    checkProviderNames,
-    checkVmids,
     checkSizes,
     checkDataDisks,
     checkDiskEncryption,
     checkOverrides,
     checkLonghorn,
-    checkTemplates,
     checkPodNetwork,
     checkSubnetSizes,
     checkLabels,
@@ -88,18 +91,6 @@ QList<Diagnostic> validate(const Castle &castle)
         rule(castle, findings);
     }
     return findings.take();
-}
-
-Result<void> checkForRealProvider(const Castle &castle)
-{
-    if (castle.id) {
-        return {};
-    }
-    return failure(ErrorCode::InvalidInput,
-        QCoreApplication::translate("castello::Validate",
-            "The castle “%1” has no id, so it can only be rehearsed; save a copy of your own with "
-            "castello new --from")
-            .arg(castle.name));
 }
 
 } // namespace castello

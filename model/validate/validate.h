@@ -13,8 +13,4 @@ namespace castello {
 /// where they were written). The rules are listed in README.md beside this file.
 [[nodiscard]] QList<Diagnostic> validate(const Castle &castle);
 
-/// What real providers ask in addition, because what is made there stays: an id. The lab accepts a
-/// castle without one. Errors: InvalidInput.
-[[nodiscard]] Result<void> checkForRealProvider(const Castle &castle);
-
 } // namespace castello

@@ -87,6 +87,7 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         isReadable: root.canvas.isReadable
+        providerTitle: root.canvas.providerTitle
         visible: root.canvas.isEmpty
         width: Math.min(420, parent.width - 48)
 

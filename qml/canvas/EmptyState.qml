@@ -11,10 +11,13 @@ Column {
 
     required property bool isReadable
 
+    /// Of the kind of provider that is offered first.
+    required property string providerTitle
+
     /// Where the text is wrong was asked.
     signal problemsWanted
 
-    /// The hosts of a real Proxmox were asked for.
+    /// The hosts of a real provider were asked for.
     signal providerWanted
 
     /// The sample was asked for.
@@ -62,8 +65,8 @@ Column {
     TextButton {
         anchors.horizontalCenter: parent?.horizontalCenter
         objectName: "connectProvider"
-        text: qsTr("Connect to your Proxmox VE")
-        tip: qsTr("Connect to your Proxmox VE")
+        text: qsTr("Connect to your %1").arg(root.providerTitle)
+        tip: text
         visible: root.isReadable
 
         onClicked: root.providerWanted()

@@ -2,25 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/theme/palette.h"
 
-#include <algorithm>
-#include <cmath>
-
 namespace castello {
-
-namespace {
-
-double linear(float channel)
-{
-    return channel <= 0.04045F ? channel / 12.92 : std::pow((channel + 0.055) / 1.055, 2.4);
-}
-
-double luminance(const QColor &color)
-{
-    return 0.2126 * linear(color.redF()) + 0.7152 * linear(color.greenF())
-        + 0.0722 * linear(color.blueF());
-}
-
-} // namespace
 
 const Palette &Palette::light()
 {
@@ -104,12 +86,6 @@ QPalette Palette::toWidgets() const
     widgets.setColor(QPalette::Disabled, QPalette::Highlight, border);
     widgets.setColor(QPalette::Disabled, QPalette::HighlightedText, textMuted);
     return widgets;
-}
-
-double contrastRatio(const QColor &a, const QColor &b)
-{
-    const auto [darker, lighter] = std::minmax({luminance(a), luminance(b)});
-    return (lighter + 0.05) / (darker + 0.05);
 }
 
 } // namespace castello

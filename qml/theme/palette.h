@@ -38,7 +38,4 @@ struct Palette
     [[nodiscard]] QPalette toWidgets() const;
 };
 
-/// Of two opaque colours, 1 to 21. Source: WCAG 2.2, contrast ratio.
-[[nodiscard]] double contrastRatio(const QColor &a, const QColor &b);
-
 } // namespace castello

@@ -22,7 +22,7 @@ WorldView withoutRestless(WorldView view)
 {
     view.readAt = {};
     view.bornAt = {};
-    for (HostCapacity &capacity : view.capacities) {
+    for (HostCapacity &capacity : view.world.hosts) {
         capacity.usedDisk = {};
     }
     return view;

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "model/base/diagnostic.h"
-#include "model/plan/hostcapacity.h"
 #include "model/plan/ownership.h"
 #include "model/plan/runevent.h"
 
@@ -35,7 +34,6 @@ struct WorldView
 {
     ObservedWorld world;
     Ownership ownership; ///< of the world's VMs, seen from the open castle
-    QMap<HostRef, HostCapacity> capacities;
     QDateTime readAt; ///< when every VM was last read, not only those that looked different
     /// Machines that are there and are not as the castle says, and in what they differ.
     QMap<MachineId, QList<AttributeChange>> drift {};

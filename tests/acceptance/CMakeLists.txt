@@ -27,7 +27,7 @@ add_test(NAME tst_killanywhere COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/soak
 set_tests_properties(tst_killanywhere PROPERTIES LABELS acceptance TIMEOUT 1200)
 
 qt_add_executable(castello-reveal castello-reveal.cpp)
-target_link_libraries(castello-reveal PRIVATE castello_settings castello_engine)
+target_link_libraries(castello-reveal PRIVATE castello_settings castello_opening)
 
 # A reader of the accessibility bus, for tst_screenreader.
 find_package(Qt6 REQUIRED COMPONENTS DBus)

@@ -34,7 +34,7 @@ public:
         , m_times(std::move(times))
     { }
 
-    Async<QString> execute(Step step, StepContext *, std::stop_token stop) override
+    Async<QString> execute(Step step, StepNotes *, std::stop_token stop) override
     {
         return sleep(m_clock, m_times.value(step.id), std::move(stop));
     }

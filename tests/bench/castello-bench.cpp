@@ -39,7 +39,7 @@ Castle castleWith(int workers)
     Group &group = castle.groups.last();
     group.count = workers;
     group.addresses = {{u"lan"_s, *AddressRange::parse(u"10.0.0.1-10.0.255.250")}};
-    group.vmids = {1000, 9999};
+    group.proxmox.vmids = {1000, 9999};
     return castle;
 }
 
@@ -96,7 +96,7 @@ QByteArray textWith(int machines)
         group.count = std::min(left, kMaximumGroupCount);
         group.addresses = {{u"lan"_s,
             *AddressRange::parse(u"10.0.%1.0-10.0.%2.255"_s.arg(10 + i * 2).arg(11 + i * 2))}};
-        group.vmids = {1000 + i * 1000, 1999 + i * 1000};
+        group.proxmox.vmids = {1000 + i * 1000, 1999 + i * 1000};
         castle.groups.append(group);
         left -= group.count;
     }

@@ -30,7 +30,7 @@ Castle castleOf(const Size &size)
     Castle castle = CastleBuilder().workers(size.machines - 3).castle();
     castle.networks[u"lan"_s].cidr = parsed<Cidr>(u"192.168.0.0/16"_s);
     castle.groups[1].addresses = {{u"lan"_s, parsed<AddressRange>(u"192.168.2.1-192.168.9.250"_s)}};
-    castle.groups[1].vmids = {1000, 1999};
+    castle.groups[1].proxmox.vmids = {1000, 1999};
     for (Group &group : castle.groups) {
         group.hosts.clear();
         for (int host = 1; host <= size.hosts; ++host) {

@@ -108,8 +108,8 @@ int main(int argc, char **argv)
         &application,
         whenDrawn,
         Qt::ConnectionType(Qt::DirectConnection | Qt::SingleShotConnection));
-    if (const auto *panels = window->findChild<castello::LatePanels *>()) {
-        QObject::connect(panels, &castello::LatePanels::done, &application, [&result, sinceStart] {
+    if (const auto *panels = window->findChild<castello::LazyPanels *>()) {
+        QObject::connect(panels, &castello::LazyPanels::done, &application, [&result, sinceStart] {
             result.insert(u"completeMs"_s, sinceStart());
         });
     }

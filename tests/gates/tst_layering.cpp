@@ -43,13 +43,28 @@ const QList<Layer> &layers()
         {u"backends/flux/"_s, common},
         {u"backends/imagefactory/"_s, common},
         {u"backends/kubernetes/"_s, common},
-        {u"backends/providers/proxmox/"_s, allBackends}, // until it is apart from the engine
-        {u"backends/providers/proxmox/api/"_s, common},
+        {u"backends/providers/"_s,
+            common
+                + QStringList {u"backends/imagefactory/"_s,
+                    u"backends/secrets/keystores/keystore.h"_s}},
         {u"backends/talos/"_s, common},
         {u"backends/git/"_s, common},
         {u"backends/secrets/"_s, common},
-        {u"backends/run/"_s, common},
-        {u"backends/engine/"_s, allBackends},
+        {u"backends/run/"_s, common + QStringList {u"backends/providers/stepnotes.h"_s}},
+        // Of the places where machines live it knows what they have in common.
+        {u"backends/engine/"_s,
+            common
+                + QStringList {u"backends/flux/"_s,
+                    u"backends/git/"_s,
+                    u"backends/imagefactory/"_s,
+                    u"backends/kubernetes/"_s,
+                    u"backends/providers/provider.h"_s,
+                    u"backends/providers/stepnotes.h"_s,
+                    u"backends/run/"_s,
+                    u"backends/secrets/"_s,
+                    u"backends/talos/"_s}},
+        // Where a castle gets its providers, the real ones or the lab's.
+        {u"backends/opening/"_s, allBackends},
         // The simulated data centre: never code of the clients that it is tested with.
         {u"backends/lab/"_s,
             {u"backends/async/"_s,
@@ -62,7 +77,9 @@ const QList<Layer> &layers()
                 u"backends/secrets/keystores/keystore.h"_s}},
         // The side of the application that starts the lab and asks it.
         {u"backends/lab/client/"_s,
-            {u"backends/async/"_s, u"backends/http/"_s, u"backends/secrets/keystores/keystore.h"_s}},
+            {u"backends/async/"_s,
+                u"backends/http/"_s,
+                u"backends/secrets/keystores/keystore.h"_s}},
     };
     return table;
 }
@@ -79,8 +96,47 @@ const Layer *layerOf(const QString &file)
     return found;
 }
 
+/// The NAME of `…/providers/NAME/…`; empty for what all have in common.
+QString providerOf(const QString &path)
+{
+    static const QRegularExpression folder(u"^\\w+/providers/(\\w+)/"_s);
+    return folder.match(path).captured(1);
+}
+
+/// A provider is known to itself, to the list at each height, to importers and to rehearsals.
+bool entersAProvider(const QString &file, const QString &included)
+{
+    static const QStringList doors {u"model/providers/settings.h"_s,
+        u"backends/opening/openprovider.cpp"_s,
+        u"app/providers/providerui.cpp"_s,
+        u"model/import/"_s,
+        u"backends/opening/lab/"_s};
+    const QString provider = providerOf(included);
+    return !provider.isEmpty() && provider != providerOf(file)
+        && std::ranges::none_of(
+            doors, [&file](const QString &door) { return file.startsWith(door); });
+}
+
+/// Arrows between the rooms of one layer that would run back.
+bool runsBack(const QString &file, const QString &included)
+{
+    static const QList<std::pair<QRegularExpression, QString>> table {
+        {QRegularExpression(u"^model/(castle|edit|validate)/"_s), u"model/document/"_s},
+        {QRegularExpression(u"^app/(panels|run|widgets|window)/"_s), u"app/cli/"_s},
+        {QRegularExpression(u"^app/(cli|panels|providers|run|widgets)/"_s), u"app/window/"_s},
+        // Nor by way of a header: a step has the Cluster.
+        {QRegularExpression(u"^backends/engine/(steps/|.*\\.h$)"_s), u"backends/engine/site.h"_s},
+    };
+    return std::ranges::any_of(table, [&](const auto &arrow) {
+        return included.startsWith(arrow.second) && file.contains(arrow.first);
+    });
+}
+
 bool isAllowed(const QString &file, const QString &included)
 {
+    if (entersAProvider(file, included) || runsBack(file, included)) {
+        return false;
+    }
     const Layer *layer = layerOf(file);
     const bool isOurs = layerOf(included) != nullptr || included.startsWith("tests/"_L1);
     if (layer == nullptr || !isOurs) {
@@ -173,7 +229,32 @@ void TestLayering::forbiddenArrowsAreFound_data()
         u"backends/run/a.cpp"_s,
         u"backends/engine/engine.h"_s,
         false);
-    row("the engine knows them all",
+    row("the engine knows no provider by name",
+        u"backends/engine/a.cpp"_s,
+        u"backends/providers/proxmox/proxmoxprovider.h"_s,
+        false);
+    row("a provider knows no engine",
+        u"backends/providers/proxmox/a.cpp"_s,
+        u"backends/engine/cluster.h"_s,
+        false);
+    row("no provider knows another",
+        u"backends/providers/aws/a.cpp"_s,
+        u"model/providers/proxmox/vmids.h"_s,
+        false);
+    row("a provider knows itself below",
+        u"app/providers/aws/a.cpp"_s,
+        u"model/providers/aws/b.h"_s,
+        true);
+    row("the planner knows no provider by name",
+        u"model/plan/a.cpp"_s,
+        u"model/providers/proxmox/vmids.h"_s,
+        false);
+    row("no step knows the site",
+        u"backends/engine/steps/a.cpp"_s,
+        u"backends/engine/site.h"_s,
+        false);
+    row("the window knows no command line", u"app/run/a.cpp"_s, u"app/cli/showplan.h"_s, false);
+    row("the engine knows the rest",
         u"backends/engine/a.cpp"_s,
         u"backends/talos/talosclient.h"_s,
         true);

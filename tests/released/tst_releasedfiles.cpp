@@ -135,7 +135,7 @@ void TestReleasedFiles::machinesKeepTheirIdentity()
         const QJsonValue machine = living.at(i);
         QCOMPARE(machines.at(i).name, machine["name"_L1].toString());
         QCOMPARE(machines.at(i).address().toString(), machine["address"_L1].toString());
-        QCOMPARE(machines.at(i).preferredVmid, machine["vmid"_L1].toInt());
+        QCOMPARE(machines.at(i).preferredId, QString::number(machine["vmid"_L1].toInt()));
         QCOMPARE(machines.at(i).host.toString(), machine["host"_L1].toString());
     }
 }
@@ -225,12 +225,12 @@ void TestReleasedFiles::aVmIsOurs()
     }
     ObservedVm vm;
     vm.host = {u"home"_s, u"pve"_s};
-    vm.vmid = 400;
+    vm.id = u"400"_s;
     vm.isRunning = true;
     readVmConfig(config, &vm);
     QCOMPARE(vm.disks, (QMap<QString, Mebibytes> {{u"scsi0"_s, Mebibytes::fromGibibytes(32)}}));
     QCOMPARE(vm.memory, Mebibytes {3072});
-    QCOMPARE(addressInIpConfig(vm.ipConfig)->toString(), u"192.168.1.151"_s);
+    QCOMPARE(vm.address->toString(), u"192.168.1.151"_s);
 
     const QUuid castle(u"62d2cc69-41ac-434b-b917-56c1e98eb5e6"_s);
     const Ownership ownership = classifyOwnership(castle, u"tazlab"_s, {vm});

@@ -34,7 +34,7 @@ public:
         lan.dns = {parsed<IpAddress>(u"192.168.1.1"_s)};
         lan.dhcpRange = parsed<AddressRange>(u"192.168.1.20-192.168.1.149"_s);
         m_castle.networks.insert(u"lan"_s, lan);
-        Provider home;
+        ProxmoxSettings home;
         home.url = u"https://192.168.1.10:8006"_s;
         home.credentials = u"proxmox"_s;
         home.pool = u"tazlab"_s;
@@ -96,7 +96,7 @@ private:
         group.count = 3;
         group.hosts = {{u"home"_s, u"pve"_s}};
         group.addresses = {{u"lan"_s, parsed<AddressRange>(u"192.168.1.151-192.168.1.154"_s)}};
-        group.vmids = {400, 419};
+        group.proxmox.vmids = {400, 419};
         group.cores = 2;
         group.memory = Mebibytes::fromGibibytes(4);
         group.systemDisk = Mebibytes::fromGibibytes(32);
@@ -111,7 +111,7 @@ private:
         group.count = 3;
         group.hosts = {{u"home"_s, u"pve"_s}};
         group.addresses = {{u"lan"_s, parsed<AddressRange>(u"192.168.1.155-192.168.1.179"_s)}};
-        group.vmids = {420, 499};
+        group.proxmox.vmids = {420, 499};
         group.cores = 4;
         group.memory = Mebibytes::fromGibibytes(8);
         group.systemDisk = Mebibytes::fromGibibytes(40);

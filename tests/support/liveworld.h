@@ -53,7 +53,7 @@ inline void showEveryState(LiveState &live, const Castle &castle)
             events.append({step.id, steps.value(state), {}, {}, {}});
         }
     }
-    view.capacities.insert({u"home"_s, u"pve"_s},
+    view.world.hosts.insert({u"home"_s, u"pve"_s},
         {.cores = 64,
             .memory = Mebibytes::fromGibibytes(128),
             .disk = Mebibytes::fromGibibytes(2000),

@@ -20,7 +20,7 @@ struct Text
 };
 
 /// Says how long the castle has yet. Errors: InvalidInput when it has no lifetime.
-Async<bool> isTimeOver(std::shared_ptr<Site> site, const Console *console, std::stop_token stop)
+Async<bool> isTimeOver(SitePointer site, const Console *console, std::stop_token stop)
 {
     const Castle &castle = site->castle;
     if (!castle.lifetime) {
@@ -28,8 +28,8 @@ Async<bool> isTimeOver(std::shared_ptr<Site> site, const Console *console, std::
             Text::tr("%1 has no lifetime; write one, for example metadata.lifetime: 12h")
                 .arg(castle.name));
     }
-    CASTELLO_CO_TRY(world, observeWorld(site, stop));
-    const Ownership ownership = classifyOwnership(site->castleId, castle.name, world.vms);
+    CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
+    const Ownership &ownership = cluster->ownership;
     const auto end = endOfLife(*site, ownership);
     if (!end && !(ownership.ours.isEmpty() && ownership.unfinished.isEmpty())) {
         co_return failure(ErrorCode::NotFound,

@@ -5,6 +5,7 @@
 #include "backends/engine/engine.h"
 #include "backends/engine/etcd/etcdkeeping.h"
 #include "backends/engine/etcd/recovery.h"
+#include "backends/engine/observer.h"
 #include "model/base/shellword.h"
 #include "model/generate/storagemachines.h"
 
@@ -131,7 +132,8 @@ Async<int> snapshot(Arguments arguments, const Console *console, std::stop_token
             console->note(Text::tr("Waiting for the snapshot of %1").arg(machine));
         }
     };
-    CASTELLO_CO_TRY(kept, backUpEtcd(site, {}, say, stop));
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    CASTELLO_CO_TRY(kept, backUpEtcd(cluster, {}, say, stop));
     console->print(Text::tr("What etcd holds is kept in %1 (%2).", "file, size")
             .arg(QDir::toNativeSeparators(kept.backup.path),
                 QLocale().formattedDataSize(kept.backup.bytes)));
@@ -170,7 +172,7 @@ Async<int> recover(Arguments arguments, const Console *console, std::stop_token 
         }
     }
     const auto say = [console](const QString &condition) { console->note(u"… "_s + condition); };
-    CASTELLO_CO_CHECK(recoverEtcd(site, recovery, say, stop));
+    CASTELLO_CO_CHECK(recoverEtcd(recovery, say, stop));
     console->print(Text::tr("etcd is back. “castello deploy” makes the control planes that are "
                             "missing and waits until all is well."));
     console->printJson(toJson(recovery));

@@ -5,6 +5,7 @@
 #include "app/cli/showstatus.h"
 #include "backends/engine/flux/fluxcontrol.h"
 #include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/observer.h"
 #include "model/generate/flux/imageupdates.h"
 
 #include <QCoreApplication>
@@ -23,7 +24,7 @@ struct Text
 };
 
 /// What has no Flux has no keys either.
-Async<std::shared_ptr<Site>> openWithFlux(Arguments arguments,
+Async<SitePointer> openWithFlux(Arguments arguments,
     const Console *console,
     std::stop_token stop,
     decltype(&openFiles) open = openFiles)
@@ -69,7 +70,8 @@ Async<int> order(
         }
         last = condition;
     };
-    CASTELLO_CO_TRY(parts, orderFlux(site, wanted, arguments.positional.value(1), say, stop));
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    CASTELLO_CO_TRY(parts, orderFlux(cluster, wanted, arguments.positional.value(1), say, stop));
     if (wanted == FluxOrder::Compare) {
         co_return showComparison(*console, parts);
     }

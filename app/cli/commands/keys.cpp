@@ -3,7 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/secretinput.h"
-#include "backends/engine/credentials.h"
+#include "backends/providers/credentials.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 
 #include <QCoreApplication>

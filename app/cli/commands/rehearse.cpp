@@ -32,8 +32,8 @@ Async<int> rehearse(Arguments arguments, const Console *console, std::stop_token
     if (code != 0) {
         co_return code;
     }
-    CASTELLO_CO_TRY(world, observeWorld(site, stop));
-    showStatus(*console, *site, world);
+    CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
+    showStatus(*console, *cluster);
     CASTELLO_CO_CHECK(writeFiles(site, rehearsalFolder(site->castle), console, stop));
     console->print(QCoreApplication::translate("castello::cli",
         "Try: castello plan %1 --provider lab; castello destroy %1 --provider lab; castello lab "

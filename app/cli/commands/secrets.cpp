@@ -62,7 +62,7 @@ Async<int> secretsExport(Arguments arguments, const Console *console, std::stop_
             Text::tr("there are no secrets at %1; the first deploy makes them")
                 .arg(bundlePath(*site)));
     }
-    const Secret text = writeSecretsYaml(site->access->bundle);
+    const Secret text = writeSecretsYaml(site->access().bundle);
     console->print(QString::fromUtf8(text.reveal()).trimmed());
     co_return 0;
 }

@@ -14,8 +14,8 @@ Async<int> status(Arguments arguments, const Console *console, std::stop_token s
         co_return std::unexpected(opened.error());
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
-    CASTELLO_CO_TRY(world, observeWorld(site, stop));
-    showStatus(*console, *site, world);
+    CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
+    showStatus(*console, *cluster);
     co_return 0;
 }
 

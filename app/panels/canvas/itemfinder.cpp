@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/canvas/itemfinder.h"
 
+#include "model/providers/providerkind.h"
 #include "qml/canvas/models/canvasviewmodel.h"
 #include "qml/canvas/models/itemsearch.h"
 #include "qml/theme/theme.h"
@@ -32,7 +33,7 @@ ItemFinder::ItemFinder(CanvasViewModel *canvas, QWidget *view)
     setFixedWidth(kWidth);
     setContextMenuPolicy(Qt::PreventContextMenu); // the canvas's is about something else
     m_text->setObjectName(u"itemFinderText"_s);
-    m_text->setPlaceholderText(tr("Name, address or VMID"));
+    m_text->setPlaceholderText(tr("Name, address or %1").arg(usualKind().words().id));
     m_text->setAccessibleName(tr("Item to find"));
     m_count->setObjectName(u"itemFinderCount"_s);
     m_count->setProperty("role", u"muted"_s);

@@ -6,6 +6,7 @@
 #include "model/castle/machine.h"
 #include "model/edit/itempath.h"
 #include "model/generate/talos/talospatch.h"
+#include "model/providers/providerkind.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -40,43 +41,30 @@ QString talosText(const ObservedMachine &machine)
 
 QString vmText(const ObservedVm &vm)
 {
-    return vm.isRunning ? FactsText::tr("%1 · running").arg(vm.vmid)
-                        : FactsText::tr("%1 · switched off").arg(vm.vmid);
+    return vm.isRunning ? FactsText::tr("%1 · running").arg(vm.id)
+                        : FactsText::tr("%1 · switched off").arg(vm.id);
 }
 
-/// What the provider does to a VM, or on a host.
 QString taskText(const ObservedTask &task)
 {
-    const QMap<QString, QString> texts {{u"qmcreate"_s, FactsText::tr("creates VM %1")},
-        {u"qmclone"_s, FactsText::tr("clones VM %1")},
-        {u"qmstart"_s, FactsText::tr("starts VM %1")},
-        {u"qmstop"_s, FactsText::tr("stops VM %1")},
-        {u"qmshutdown"_s, FactsText::tr("shuts VM %1 down")},
-        {u"qmreboot"_s, FactsText::tr("restarts VM %1")},
-        {u"qmdestroy"_s, FactsText::tr("destroys VM %1")},
-        {u"qmigrate"_s, FactsText::tr("moves VM %1 to another host")},
-        {u"qmsnapshot"_s, FactsText::tr("takes a snapshot of VM %1")},
-        {u"resize"_s, FactsText::tr("grows a disk of VM %1")},
-        {u"vzdump"_s, FactsText::tr("backs VM %1 up")},
-        {u"download"_s, FactsText::tr("downloads %1")}};
-    const QString text = texts.value(task.type, task.type + " %1"_L1).arg(task.subject).trimmed();
     return FactsText::tr("%1, since %2", "what a provider is at, and a time")
-        .arg(text, QLocale().toString(task.startedAt.toLocalTime().time(), QLocale::ShortFormat));
+        .arg(task.text,
+            QLocale().toString(task.startedAt.toLocalTime().time(), QLocale::ShortFormat));
 }
 
-/// Nothing when the provider is at nothing there; `vmid` 0 = anything on the host.
-QList<InspectorFact> taskFacts(const LiveState &live, const HostRef &host, int vmid)
+/// Nothing when the provider is at nothing there; without `vm` anything on the host.
+QList<InspectorFact> taskFacts(const LiveState &live, const HostRef &host, const QString &vm = {})
 {
     QStringList lines;
     for (const ObservedTask &task :
         live.world() ? live.world()->world.tasks : QList<ObservedTask>()) {
-        if (task.host == host && (vmid == 0 || task.subject == QString::number(vmid))) {
+        if (task.host == host && (vm.isEmpty() || task.subject == vm)) {
             lines.append(taskText(task));
         }
     }
     return lines.isEmpty()
         ? QList<InspectorFact>()
-        : QList<InspectorFact> {{FactsText::tr("Proxmox now"), lines.join(u'\n')}};
+        : QList<InspectorFact> {{FactsText::tr("Provider now"), lines.join(u'\n')}};
 }
 
 /// Which settings of its config come from the castle's patches, and from which.
@@ -122,9 +110,13 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
     }
     const ObservedVm *vm = live.vmOf(it->id);
     facts.append({FactsText::tr("VM"),
-        vm ? vmText(*vm) : FactsText::tr("none yet; VMID %1 if free").arg(it->preferredVmid)});
+        vm ? vmText(*vm)
+            : it->preferredId.isEmpty()
+            ? FactsText::tr("none yet")
+            : FactsText::tr("none yet; %1 %2 if that is free")
+                  .arg(kindAt(castle, it->host).words().id, it->preferredId)});
     if (vm) {
-        facts += taskFacts(live, vm->host, vm->vmid);
+        facts += taskFacts(live, vm->host, vm->id);
     }
     if (live.world() && live.world()->world.machines.contains(it->id)) {
         facts.append(
@@ -149,8 +141,8 @@ QList<InspectorFact> hostFacts(const Castle &castle, const LiveState &live, cons
     const auto count = std::ranges::count(machines, host, &Machine::host);
     QList<InspectorFact> facts {
         {FactsText::tr("Machines"), FactsText::tr("%n drawn here", "machines", int(count))}};
-    if (live.world() && live.world()->capacities.contains(host)) {
-        const HostCapacity capacity = live.world()->capacities.value(host);
+    if (live.world() && live.world()->world.hosts.contains(host)) {
+        const HostCapacity capacity = live.world()->world.hosts.value(host);
         const QString of = FactsText::tr("%1 of %2 in use");
         facts.append({FactsText::tr("Cores"), of.arg(capacity.usedCores).arg(capacity.cores)});
         facts.append({FactsText::tr("Memory"),
@@ -158,7 +150,7 @@ QList<InspectorFact> hostFacts(const Castle &castle, const LiveState &live, cons
         facts.append({FactsText::tr("Disk"),
             of.arg(capacity.usedDisk.toString(), capacity.disk.toString())});
     }
-    return facts + taskFacts(live, host, 0);
+    return facts + taskFacts(live, host);
 }
 
 QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)

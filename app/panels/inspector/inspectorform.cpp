@@ -3,6 +3,7 @@
 #include "app/panels/inspector/inspectorform.h"
 
 #include "model/edit/rename.h"
+#include "model/providers/providerkind.h"
 #include "model/yaml/yamlpath.h"
 
 #include <QCoreApplication>
@@ -200,16 +201,18 @@ InspectorForm machineForm(const Castle &castle, const CastleSchema &schema, cons
 InspectorForm hostForm(const Castle &castle, const CastleSchema &schema, const HostRef &host)
 {
     const QString provider = providerPath(host.provider);
+    const ProviderKind &kind = kindAt(castle, host);
     InspectorForm form {host.host,
         InspectorText::tr("Host"),
         u"host"_s,
-        InspectorText::tr("A Proxmox node that machines live on."),
+        InspectorText::tr("%1 that machines live on.").arg(kind.words().host),
         {}};
     form.sections.append({{},
         {FormMaker(castle, schema, host.host)
                 .name(hostPath(host),
-                    InspectorText::tr("The host’s name in Proxmox. Another name means another "
-                                      "host: machines that were made on the old one move."))}});
+                    InspectorText::tr("The host’s name in %1. Another name means another "
+                                      "host: machines that were made on the old one move.")
+                        .arg(kind.title))}});
     const FormMaker maker(castle, schema, host.provider);
     form.sections.append(
         {InspectorText::tr("Provider %1").arg(host.provider), maker.section(provider)});

@@ -9,7 +9,7 @@
 #include "app/panels/inspector/inspectoredits.h"
 #include "app/panels/problems/quickfix.h"
 #include "app/panels/shippedschema.h"
-#include "app/providers/proxmox/window/providerpage.h"
+#include "app/providers/providerpage.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/style/icons.h"
 #include "qml/theme/theme.h"
@@ -131,8 +131,8 @@ void InspectorPanel::makeFrame()
     m_remove = new QPushButton(tr("Re&move"), content);
     m_remove->setObjectName(u"removeItem"_s);
     m_remove->setProperty("role", u"danger"_s);
-    m_open = new QPushButton(tr("Open &in Proxmox"), content);
-    m_open->setObjectName(u"openInProxmox"_s);
+    m_open = new QPushButton(providerPageText(*m_workspace, {}), content);
+    m_open->setObjectName(u"openProviderPage"_s);
     for (QPushButton *button : {m_duplicate, m_remove, m_open}) {
         button->setMinimumWidth(64);
     }
@@ -178,7 +178,8 @@ void InspectorPanel::makeFrame()
 void InspectorPanel::refresh()
 {
     const DocumentSession &session = m_workspace->session;
-    InspectorForm form = formOf(session.castle(), shippedSchema(), m_workspace->selection.paths());
+    InspectorForm form
+        = formOf(session.castle(), shippedSchema(session.castle()), m_workspace->selection.paths());
     const bool isOther = form != m_form;
     m_form = std::move(form);
     if (isOther) {
@@ -294,6 +295,7 @@ void InspectorPanel::showActions()
         || kind == ItemKind::Host || kind == ItemKind::App;
     const auto page = providerPage(*m_workspace, paths.value(0));
     m_open->setVisible(paths.size() == 1 && (kind == ItemKind::Machine || kind == ItemKind::Host));
+    m_open->setText(providerPageText(*m_workspace, paths.value(0)));
     m_open->setEnabled(page.has_value());
     m_open->setToolTip(page ? tr("Shows it in the provider's own web interface, in the browser")
                             : page.error().message);

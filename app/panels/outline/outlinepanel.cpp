@@ -4,7 +4,7 @@
 
 #include "app/panels/outline/outlinemodel.h"
 #include "app/panels/outline/outlineview.h"
-#include "app/providers/proxmox/window/providerpage.h"
+#include "app/providers/providerpage.h"
 #include "model/edit/gestures.h"
 
 #include <QMenu>
@@ -130,7 +130,7 @@ void OutlinePanel::openMenu(const QPoint &position)
     }
     if (kind == ItemKind::Host || kind == ItemKind::Machine) {
         menu.addSeparator();
-        QAction *open = menu.addAction(tr("Open &in Proxmox"), this, [this, path] {
+        QAction *open = menu.addAction(providerPageText(*m_workspace, path), this, [this, path] {
             openProviderPage(*m_workspace, path, this);
         });
         const auto page = providerPage(*m_workspace, path);

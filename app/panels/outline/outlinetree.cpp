@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/outline/outlinetree.h"
 
+#include "model/providers/providerkind.h"
+
 #include <QCoreApplication>
 #include <QHash>
 
@@ -90,7 +92,7 @@ QList<OutlineItem> providerItems(const Castle &castle, const ItemsByHome &groups
         OutlineItem made = item(ItemKind::Provider,
             providerPath(provider),
             provider,
-            Text::tr("Proxmox VE", "type of a provider"));
+            kindOf(castle.providers.value(provider)).title);
         for (const HostRef &host : hosts) {
             if (host.provider == provider) {
                 const QString path = hostPath(host);

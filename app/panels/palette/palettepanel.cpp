@@ -65,7 +65,7 @@ void PalettePanel::offer()
     for (PaletteTile *tile : std::as_const(m_tiles)) {
         QString reason;
         if (!m_workspace->session.isReadable()) {
-            reason = tr("The text has errors; mend these first.");
+            reason = tr("The text has errors; fix them first.");
         } else if (const auto added = addFromPalette(m_workspace->session.castle(), tile->kind());
             !added) {
             reason = added.error().message;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/plan/planpanel.h"
 
-#include "app/cli/showplan.h"
 #include "app/panels/plan/plandelegate.h"
 #include "app/panels/plan/planmodel.h"
 #include "app/widgets/duration.h"
@@ -127,7 +126,7 @@ void PlanPanel::showPlan()
     const LiveState &live = m_workspace->live;
     const Plan &plan = *live.plan();
     const bool isDestroy = plan.purpose == Plan::Purpose::Destroy;
-    m_sum->setText(isDestroy && plan.isEmpty() ? tr("Nothing to destroy") : cli::summaryText(plan));
+    m_sum->setText(isDestroy && plan.isEmpty() ? tr("Nothing to destroy") : summaryText(plan));
     m_sum->setToolTip(m_sum->text()); // there may be less room than it needs
     const QString time = expectedText(remainingTime(plan), m_workspace->run.clockFactor());
     m_time->setText(plan.isEmpty() ? QString() : tr("about %1").arg(time));

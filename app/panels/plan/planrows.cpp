@@ -3,6 +3,7 @@
 #include "app/panels/plan/planrows.h"
 
 #include "app/panels/shippedschema.h"
+#include "model/providers/providerkind.h"
 
 #include <QCoreApplication>
 
@@ -52,7 +53,6 @@ QString attributeName(const QString &key)
 {
     static const QHash<QString, const char *> kNames {
         {u"host"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "host")},
-        {u"vmid"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "VMID")},
         {u"address"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "address")},
         {u"mac"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "MAC address")},
         {u"name"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "name")},
@@ -65,6 +65,11 @@ QString attributeName(const QString &key)
     };
     if (key.startsWith("dataDisks."_L1)) {
         return Text::tr("data disk %1").arg(key.sliced(10));
+    }
+    for (const ProviderKind *kind : providerKinds()) {
+        if (key == kind->idKey) {
+            return kind->words().id;
+        }
     }
     const char *name = kNames.value(key, nullptr);
     return name == nullptr ? fieldName(key)
@@ -124,11 +129,11 @@ QString detailOf(const MachineChange &change)
     return (texts + change.losses).join(u", "_s);
 }
 
-int vmidOf(const Plan &plan, const MachineId &machine)
+QString vmOf(const Plan &plan, const MachineId &machine)
 {
     const auto it = std::ranges::find_if(plan.steps,
-        [&machine](const Step &step) { return step.machine == machine && step.vmid != 0; });
-    return it == plan.steps.cend() ? 0 : it->vmid;
+        [&machine](const Step &step) { return step.machine == machine && !step.vm.isEmpty(); });
+    return it == plan.steps.cend() ? QString() : it->vm;
 }
 
 PlanRow changeRow(const Plan &plan, const MachineChange &change)
@@ -140,8 +145,8 @@ PlanRow changeRow(const Plan &plan, const MachineChange &change)
         detailOf(change),
         change.id,
         {}};
-    if (const int vmid = vmidOf(plan, change.id); vmid != 0) {
-        row.subject = Text::tr("VM %1 · %2").arg(vmid).arg(change.name);
+    if (const QString vm = vmOf(plan, change.id); !vm.isEmpty()) {
+        row.subject = Text::tr("VM %1 · %2").arg(vm, change.name);
     }
     if (!change.reason.isEmpty()) {
         row.children.append({PlanRow::Kind::Reason,

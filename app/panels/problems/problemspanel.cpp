@@ -5,6 +5,7 @@
 #include "app/panels/problems/problemsfilter.h"
 #include "app/panels/problems/problemsview.h"
 #include "app/panels/problems/quickfix.h"
+#include "app/providers/providerui.h"
 #include "app/widgets/focus.h"
 #include "model/document/allfixes.h"
 #include "model/edit/itempath.h"
@@ -60,8 +61,10 @@ QString placeOf(const Diagnostic &diagnostic)
 /// Whether the server could tell how it should be.
 bool isAboutProvider(const Diagnostic &diagnostic)
 {
-    static const QStringList rules {u"hosts-missing"_s, u"provider-unknown"_s, u"bridge-missing"_s};
-    return rules.contains(diagnostic.rule) || diagnostic.rule.startsWith("provider-"_L1)
+    const bool lacksSomething
+        = diagnostic.rule.endsWith("-missing"_L1) && diagnostic.subject.startsWith("providers."_L1);
+    return lacksSomething || diagnostic.rule == "hosts-missing"_L1
+        || diagnostic.rule.startsWith("provider-"_L1)
         || diagnostic.rule.startsWith("preflight-"_L1);
 }
 
@@ -152,9 +155,9 @@ QWidget *ProblemsPanel::makeDetail()
     const Theme &theme = *Theme::instance();
     row->setContentsMargins(theme.wideGap(), theme.gap(), theme.gap(), theme.gap());
     row->setSpacing(theme.wideGap());
-    m_connect = new QPushButton(tr("Connect to Pro&xmox VE…"));
+    m_connect = new QPushButton(providerUis().first().connectButton);
     m_connect->setObjectName(u"problemConnect"_s);
-    m_connect->setToolTip(tr("Takes hosts, storages and bridges from the server itself"));
+    m_connect->setToolTip(providerUis().first().connectPurpose);
     connect(m_connect, &QPushButton::clicked, this, &ProblemsPanel::connectWanted);
     row->addWidget(m_detail, 1);
     row->addWidget(m_connect, 0, Qt::AlignTop);

@@ -53,7 +53,7 @@ Readdressing readdressingBy(const Workspace &workspace, const DocumentChange &ch
     for (const Machine &machine : machinesOf(*document.castle())) {
         const ObservedVm *vm = workspace.live.vmOf(machine.id);
         isDeployed = isDeployed || (vm != nullptr && machine.role == MachineRole::ControlPlane);
-        const auto deployed = vm == nullptr ? std::nullopt : addressInIpConfig(vm->ipConfig);
+        const auto deployed = vm == nullptr ? std::nullopt : vm->address;
         if (deployed && *deployed != machine.address()) {
             found.machines.append(machine.name);
         }

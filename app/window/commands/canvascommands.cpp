@@ -3,11 +3,15 @@
 #include "app/window/commands/canvascommands.h"
 
 #include "app/panels/canvas/canvasview.h"
-#include "app/providers/proxmox/window/providerpage.h"
+#include "app/providers/providerpage.h"
+#include "model/providers/providerkind.h"
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
+
+/// Shortcuts are saved under this id.
+constexpr auto kOpenPage = "edit.openInProxmox"_L1;
 
 CanvasCommands::CanvasCommands(Workspace *workspace, CanvasView *canvas, ActionRegistry *actions)
     : QObject(canvas)
@@ -35,7 +39,7 @@ QStringList CanvasCommands::ids()
         u"edit.duplicate"_s,
         u"edit.delete"_s,
         {},
-        u"edit.openInProxmox"_s,
+        kOpenPage,
         {},
         u"edit.selectAll"_s,
         u"edit.find"_s};
@@ -89,8 +93,8 @@ void CanvasCommands::addCommands()
         tr("Takes the selected items out of the castle"),
         QKeySequence::Delete,
         &CanvasKeys::removeSelected);
-    add(u"edit.openInProxmox"_s,
-        tr("Open &in Proxmox"),
+    add(kOpenPage,
+        providerPageText(*m_workspace, {}),
         tr("Shows the machine's VM, or the host, in the provider's own web interface"),
         {},
         [this] { openProviderPage(*m_workspace, m_workspace->selection.current(), m_canvas); });
@@ -101,7 +105,7 @@ void CanvasCommands::addCommands()
         &CanvasKeys::selectAll);
     add(u"edit.find"_s,
         tr("&Find…"),
-        tr("Finds an item on the canvas by its name, address or VMID"),
+        tr("Finds an item on the canvas by its name, address or %1").arg(usualKind().words().id),
         QKeySequence::Find,
         [this] { m_canvas->find(); });
     // The arrows that choose the target are the canvas's, wherever the command came from.
@@ -132,9 +136,9 @@ void CanvasCommands::followSelection()
     for (const QString &id : {u"edit.rename"_s, u"edit.duplicate"_s, u"edit.delete"_s}) {
         setObstacle(m_actions->action(id), needsItem);
     }
+    m_actions->action(kOpenPage)->setText(providerPageText(*m_workspace, path));
     const auto page = providerPage(*m_workspace, path);
-    setObstacle(
-        m_actions->action(u"edit.openInProxmox"_s), page ? QString() : page.error().message);
+    setObstacle(m_actions->action(kOpenPage), page ? QString() : page.error().message);
 }
 
 } // namespace castello

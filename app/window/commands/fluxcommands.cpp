@@ -38,16 +38,16 @@ FluxCommands::FluxCommands(
            "workloads repository; changes nothing"),
         FluxOrder::Compare);
     add(kCommands.at(1),
-        tr("Have Flux &follow Git now"),
+        tr("&Flux reconcile"),
         tr("Brings the selected part, or everything, to what stands in the workloads repository"),
         FluxOrder::Reconcile);
     add(kCommands.at(2),
-        tr("Have Flux leave &it as it is"),
+        tr("Flux susp&end"),
         tr("Flux keeps off the selected part, or off everything, whatever changes"),
         FluxOrder::Suspend);
     add(kCommands.at(3),
-        tr("Have Flux &go on"),
-        tr("Ends a rest of the selected part, or of everything"),
+        tr("Flux resu&me"),
+        tr("Ends the suspension of the selected part, or of everything"),
         FluxOrder::Resume);
     const auto follow = [this] { followState(); };
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);

@@ -3,6 +3,7 @@
 #include "app/window/commands/identitycommands.h"
 
 #include "app/run/enginethread.h"
+#include "model/providers/providerkind.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -58,8 +59,8 @@ void IdentityCommands::give(const Result<std::optional<Secret>> &identity)
         tell(Message::Kind::Error, identity.error().toString());
     } else if (!*identity) {
         tell(Message::Kind::Information,
-            tr("There is no age identity in %1 yet: connecting to Proxmox VE makes one.")
-                .arg(keyStoreName()));
+            tr("There is no age identity in %1 yet: connecting to %2 makes one.")
+                .arg(keyStoreName(), usualKind().title));
     } else {
         auto *copied = new QMimeData;
         copied->setText(QString::fromUtf8((*identity)->reveal().toByteArray()));

@@ -213,7 +213,7 @@ void RunCommands::whenIdle(const std::function<void()> &next)
     }
     auto *question = new QMessageBox(QMessageBox::Question,
         tr("A run is in progress"),
-        tr("Castello is at work. What shall happen to the run?"),
+        tr("Castello is at work. What do you want to do?"),
         QMessageBox::NoButton,
         m_window);
     question->setObjectName(u"runningQuestion"_s);

@@ -4,8 +4,10 @@
 
 #include "app/run/enginethread.h"
 #include "backends/engine/folders.h"
-#include "backends/engine/opensite.h"
+#include "backends/engine/observer.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/opening/lab/rehearsal.h"
+#include "backends/opening/opensite.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -29,20 +31,23 @@ struct Order
     std::shared_ptr<KeyStore> keys;
 };
 
-Async<std::shared_ptr<Site>> openPlace(Order order, std::stop_token stop)
+Async<SitePointer> openPlace(Order order, std::stop_token stop)
 {
+    if (order.place == Place::Providers && hasAssignedAddresses(order.castle)) {
+        co_return co_await openRealSite(order.castle, order.file, order.keys, {}, stop);
+    }
     if (order.place == Place::Providers) { // they need not answer for it
         co_return openWithoutProviders(order.castle, order.file, order.keys);
     }
     CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop)); // a new one would know nothing
-    CASTELLO_CO_TRY(site, openRehearsal(order.castle, {}, stop));
-    co_return site;
+    co_return co_await openRehearsal(order.castle, {}, stop);
 }
 
 Async<KeptEtcd> carryOut(Order order, EtcdProgress progress, std::stop_token stop)
 {
     CASTELLO_CO_TRY(site, openPlace(order, stop));
-    CASTELLO_CO_TRY(kept, backUpEtcd(site, {}, progress, stop));
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    CASTELLO_CO_TRY(kept, backUpEtcd(cluster, {}, progress, stop));
     co_return kept;
 }
 

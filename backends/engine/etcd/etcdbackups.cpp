@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/etcdbackups.h"
 
+#include "backends/engine/site.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
@@ -160,6 +162,11 @@ QList<EtcdBackup> superfluousEtcdBackups(const QList<EtcdBackup> &backups)
         }
     }
     return superfluous;
+}
+
+QString shownPath(const Site &site, const EtcdBackup &backup)
+{
+    return QDir(site.filesFolder).relativeFilePath(backup.path);
 }
 
 QStringList pruneEtcdBackups(const Site &site)

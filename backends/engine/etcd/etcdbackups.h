@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 
 /// The copies of etcd that lie beside a castle: `backups/etcd/NAME-20261223T064500Z.snapshot.age`,
 /// which its operators open, and what it is in a `.json` of the same name. Not in Git: they are
@@ -42,6 +42,9 @@ struct EtcdBackup
 /// Which of them are too many: kept are the ten newest, the last one of each of the last seven days
 /// that have one, and the last one of each run. `backups` are newest first.
 [[nodiscard]] QList<EtcdBackup> superfluousEtcdBackups(const QList<EtcdBackup> &backups);
+
+/// Where one lies, as people are told: below the castle's folder.
+[[nodiscard]] QString shownPath(const Site &site, const EtcdBackup &backup);
 
 /// Deletes those, and what killed programs left half-written. Returns their file names. What cannot
 /// be deleted stays.

@@ -28,7 +28,7 @@ public:
     std::optional<AgeReader> reader {};
 };
 
-Async<EtcdFile> EtcdFile::open(std::shared_ptr<Site> site, QString path, std::stop_token stop)
+Async<EtcdFile> EtcdFile::open(SitePointer site, QString path, std::stop_token stop)
 {
     const QString shown = QDir::toNativeSeparators(path);
     EtcdFile opened;

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
+#include "model/secrets/secret.h"
 
 #include <memory>
 
@@ -15,8 +16,7 @@ public:
     /// Reads all of it once, so that a file that is damaged is refused before anything is done.
     /// Errors: NotFound; PermissionDenied (no identity opens it); InvalidInput (no age file,
     /// damaged, no snapshot of etcd).
-    [[nodiscard]] static Async<EtcdFile> open(
-        std::shared_ptr<Site> site, QString path, std::stop_token stop);
+    [[nodiscard]] static Async<EtcdFile> open(SitePointer site, QString path, std::stop_token stop);
 
     /// The next piece, as MachineApi::uploadEtcd takes it.
     [[nodiscard]] Result<Secret> next();

@@ -34,16 +34,16 @@ struct Member
     MachineApiPointer talos;
 };
 
-QList<Member> possibleMembers(const Site &site)
+QList<Member> possibleMembers(const Cluster &cluster)
 {
     QList<Member> members;
-    for (const Machine &machine : site.controlPlanes()) {
-        members.append({machine.name, site.runningTalos(machine)});
+    for (const Machine &machine : cluster.controlPlanes()) {
+        members.append({machine.name, cluster.runningTalos(machine)});
     }
-    for (const auto &[id, vm] : site.observedVms.asKeyValueRange()) {
-        const auto address = site.addressOf(id);
-        if (site.findMachine(id) == nullptr && address) {
-            members.append({vm.name, site.runningTalos(*address)});
+    for (const auto &[id, vm] : cluster.vms.asKeyValueRange()) {
+        const auto address = cluster.addressOf(id);
+        if (cluster.findMachine(id) == nullptr && address) {
+            members.append({vm.name, cluster.runningTalos(*address)});
         }
     }
     return members;
@@ -116,7 +116,7 @@ private:
 
 /// Reads etcd of one machine into a file. `isOurFault` tells whether another machine would not
 /// help.
-Async<EtcdBackup> record(std::shared_ptr<Site> site,
+Async<EtcdBackup> record(ClusterPointer cluster,
     Member member,
     Source source,
     std::optional<QDateTime> run,
@@ -125,17 +125,17 @@ Async<EtcdBackup> record(std::shared_ptr<Site> site,
     std::stop_token stop)
 {
     *isOurFault = true;
-    CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
+    CASTELLO_CO_TRY(encryption, encryptionOf(cluster->site, stop));
     auto writer = AgeWriter::create(encryption.recipients);
     if (!writer) {
         co_return std::unexpected(writer.error());
     }
     EtcdBackup backup;
-    backup.castle = site->castleId;
-    backup.castleName = site->castle.name;
-    backup.takenAt = site->now();
-    backup.path = newEtcdBackupPath(*site, backup.takenAt);
-    backup.kubernetes = site->castle.versions.kubernetes;
+    backup.castle = cluster->castleId;
+    backup.castleName = cluster->castle.name;
+    backup.takenAt = cluster->now();
+    backup.path = newEtcdBackupPath(*cluster->site, backup.takenAt);
+    backup.kubernetes = cluster->castle.versions.kubernetes;
     backup.run = run;
     Recorder recorder(*std::move(writer), member.name, progress);
     if (const auto opened = recorder.open(backup.path); !opened) {
@@ -161,22 +161,22 @@ Async<EtcdBackup> record(std::shared_ptr<Site> site,
 
 } // namespace
 
-Async<KeptEtcd> backUpEtcd(std::shared_ptr<Site> site,
+Async<KeptEtcd> backUpEtcd(ClusterPointer cluster,
     std::optional<QDateTime> run,
     EtcdProgress progress,
     std::stop_token stop)
 {
-    CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
+    CASTELLO_CO_TRY(hasSecrets, loadAccess(cluster->site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("there are no secrets at %1; the first deploy makes them")
-                .arg(bundlePath(*site)));
+                .arg(bundlePath(*cluster->site)));
     }
-    if (const auto prepared = prepareEtcdBackupFolder(*site); !prepared) {
+    if (const auto prepared = prepareEtcdBackupFolder(*cluster->site); !prepared) {
         co_return std::unexpected(prepared.error());
     }
     QStringList reasons;
-    for (const Member &member : possibleMembers(*site)) {
+    for (const Member &member : possibleMembers(*cluster)) {
         const auto isGood = co_await isVoter(member, stop);
         if (stop.stop_requested()) {
             co_return failure(ErrorCode::Cancelled, Text::tr("cancelled"));
@@ -188,9 +188,9 @@ Async<KeptEtcd> backUpEtcd(std::shared_ptr<Site> site,
         }
         bool isOurFault = false;
         const auto backup
-            = co_await record(site, member, Source::Snapshot, run, progress, &isOurFault, stop);
+            = co_await record(cluster, member, Source::Snapshot, run, progress, &isOurFault, stop);
         if (backup) {
-            co_return KeptEtcd {*backup, pruneEtcdBackups(*site)};
+            co_return KeptEtcd {*backup, pruneEtcdBackups(*cluster->site)};
         }
         if (isOurFault) {
             co_return std::unexpected(backup.error());
@@ -204,25 +204,25 @@ Async<KeptEtcd> backUpEtcd(std::shared_ptr<Site> site,
         reasons.join("; "_L1));
 }
 
-Async<KeptEtcd> saveEtcdData(std::shared_ptr<Site> site,
+Async<KeptEtcd> saveEtcdData(ClusterPointer cluster,
     Machine machine,
     QDateTime run,
     EtcdProgress progress,
     std::stop_token stop)
 {
-    if (const auto prepared = prepareEtcdBackupFolder(*site); !prepared) {
+    if (const auto prepared = prepareEtcdBackupFolder(*cluster->site); !prepared) {
         co_return std::unexpected(prepared.error());
     }
     bool isOurFault = false;
     CASTELLO_CO_TRY(backup,
-        record(site,
-            {machine.name, site->runningTalos(machine)},
+        record(cluster,
+            {machine.name, cluster->runningTalos(machine)},
             Source::Disk,
             run,
             progress,
             &isOurFault,
             stop));
-    co_return KeptEtcd {backup, pruneEtcdBackups(*site)};
+    co_return KeptEtcd {backup, pruneEtcdBackups(*cluster->site)};
 }
 
 } // namespace castello

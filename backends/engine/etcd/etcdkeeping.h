@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/engine/cluster.h"
 #include "backends/engine/etcd/etcdbackups.h"
 
 #include <functional>
@@ -24,14 +25,14 @@ using EtcdProgress = std::function<void(const QString &machine, qint64 bytes)>;
 /// A snapshot of now, by a member that is well. `run` as EtcdBackup::run. Errors: as loadAccess and
 /// encryptionOf; NotFound (no secrets yet); Unreachable (no member is well), PermissionDenied and
 /// Unexpected (the folder, the disk), Cancelled.
-[[nodiscard]] Async<KeptEtcd> backUpEtcd(std::shared_ptr<Site> site,
+[[nodiscard]] Async<KeptEtcd> backUpEtcd(ClusterPointer cluster,
     std::optional<QDateTime> run,
     EtcdProgress progress,
     std::stop_token stop);
 
 /// The same of what lies on the disk of a machine whose etcd has no majority any more. Errors: also
 /// NotFound (there is nothing). Precondition: access is set.
-[[nodiscard]] Async<KeptEtcd> saveEtcdData(std::shared_ptr<Site> site,
+[[nodiscard]] Async<KeptEtcd> saveEtcdData(ClusterPointer cluster,
     Machine machine,
     QDateTime run,
     EtcdProgress progress,

@@ -23,7 +23,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
 using Say = std::function<void(const QString &)>;
 
 /// A wiped machine is back after a minute or two, and etcd up within another.
@@ -70,20 +69,20 @@ struct Survey
     QStringList lost; ///< their host is down
 };
 
-Async<Survey> lookAtControlPlanes(SitePointer site, std::stop_token stop)
+Async<Survey> lookAtControlPlanes(ClusterPointer cluster, std::stop_token stop)
 {
     Survey survey;
-    const QStringList outOfSight = machinesOnLostHosts(*site);
-    for (const Machine &machine : site->controlPlanes()) {
-        // Whatever Proxmox knows of its VM: a host may be cut off from the others only.
-        const MachineApiPointer talos = site->runningTalos(machine);
+    const QStringList outOfSight = machinesOnLostHosts(*cluster);
+    for (const Machine &machine : cluster->controlPlanes()) {
+        // Whatever its provider knows of its VM: a host may be cut off from the others only.
+        const MachineApiPointer talos = cluster->runningTalos(machine);
         const auto members = co_await talos->etcdMembers(stop);
         if (members && !members->isEmpty()) {
             survey.hasMajority = true;
             co_return survey;
         }
-        const auto vm = site->observedVms.constFind(machine.id);
-        if (vm == site->observedVms.cend()) {
+        const auto vm = cluster->vms.constFind(machine.id);
+        if (vm == cluster->vms.cend()) {
             if (outOfSight.contains(machine.name)) {
                 survey.lost.append(machine.name);
             }
@@ -107,23 +106,23 @@ Async<Survey> lookAtControlPlanes(SitePointer site, std::stop_token stop)
 
 /// The same. Where it was decided to recover, by an earlier run or by who names a snapshot, what
 /// may still come up by itself is given the time for it.
-Async<Survey> lookPatiently(SitePointer site, bool isDecided, std::stop_token stop)
+Async<Survey> lookPatiently(ClusterPointer cluster, bool isDecided, std::stop_token stop)
 {
-    const auto end = site->clock->now() + kPatience;
-    const qsizetype total = site->controlPlanes().size();
+    const auto end = cluster->clock->now() + kPatience;
+    const qsizetype total = cluster->controlPlanes().size();
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(survey, lookAtControlPlanes(site, stop));
+        CASTELLO_CO_TRY(survey, lookAtControlPlanes(cluster, stop));
         const bool mayComeUp = !survey.hasMajority
             && (!survey.silent.isEmpty() || 2 * survey.withData.size() > total);
-        if (!isDecided || !mayComeUp || site->clock->now() >= end) {
+        if (!isDecided || !mayComeUp || cluster->clock->now() >= end) {
             co_return survey;
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(steps::kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
 }
 
 /// Says what to do instead, if there is something; `isDecided` = it was given its time.
-Result<void> requireNeed(const Site &site, const Survey &survey, bool isDecided)
+Result<void> requireNeed(const Cluster &cluster, const Survey &survey, bool isDecided)
 {
     if (survey.hasMajority) {
         return failure(ErrorCode::Conflict,
@@ -131,7 +130,7 @@ Result<void> requireNeed(const Site &site, const Survey &survey, bool isDecided)
                      "“castello deploy” takes dead members out and makes the machines that are "
                      "missing"));
     }
-    const qsizetype total = site.controlPlanes().size();
+    const qsizetype total = cluster.controlPlanes().size();
     const qsizetype alive = survey.withData.size() + survey.off.size() + survey.silent.size();
     if (isDecided || 2 * alive <= total) {
         return {};
@@ -140,7 +139,7 @@ Result<void> requireNeed(const Site &site, const Survey &survey, bool isDecided)
         return failure(ErrorCode::Conflict,
             Text::tr("%1 may still have the data of etcd and is only switched off: “castello "
                      "deploy” starts it, and etcd finds its majority. If it can never start again, "
-                     "destroy its VM in Proxmox and run this again; nothing was done")
+                     "destroy its VM and run this again; nothing was done")
                 .arg(namesOf(survey.off)));
     }
     return failure(ErrorCode::Conflict,
@@ -151,12 +150,12 @@ Result<void> requireNeed(const Site &site, const Survey &survey, bool isDecided)
 }
 
 /// Whose data of etcd are the newest. One whose etcd does not run comes last.
-Async<Machine> newestOf(SitePointer site, QList<Machine> machines, std::stop_token stop)
+Async<Machine> newestOf(ClusterPointer cluster, QList<Machine> machines, std::stop_token stop)
 {
     Machine newest = machines.first();
     quint64 highest = 0;
     for (const Machine &machine : std::as_const(machines)) {
-        const auto index = co_await site->runningTalos(machine)->etcdIndex(stop);
+        const auto index = co_await cluster->runningTalos(machine)->etcdIndex(stop);
         if (index && *index > highest) {
             highest = *index;
             newest = machine;
@@ -166,12 +165,12 @@ Async<Machine> newestOf(SitePointer site, QList<Machine> machines, std::stop_tok
 }
 
 /// Errors: NotFound.
-Result<void> chooseSource(const Site &site,
+Result<void> chooseSource(const Cluster &cluster,
     const QString &from,
     const std::optional<RecoveryState> &begun,
     EtcdRecovery &plan)
 {
-    const QList<EtcdBackup> backups = etcdBackups(site);
+    const QList<EtcdBackup> backups = etcdBackups(*cluster.site);
     if (!from.isEmpty()) {
         plan.snapshot = QFileInfo(from).absoluteFilePath();
     } else if (begun) {
@@ -184,7 +183,7 @@ Result<void> chooseSource(const Site &site,
         return failure(ErrorCode::NotFound,
             Text::tr("no control plane has data of etcd, and no snapshot lies in %1; name one with "
                      "--from")
-                .arg(QDir::toNativeSeparators(etcdBackupFolder(site))));
+                .arg(QDir::toNativeSeparators(etcdBackupFolder(*cluster.site))));
     }
     const auto known = std::ranges::find(backups, plan.snapshot, &EtcdBackup::path);
     if (known != backups.end()) {
@@ -195,12 +194,12 @@ Result<void> chooseSource(const Site &site,
 
 /// Until the machine has started anew and has no data of etcd.
 Async<void> awaitEmpty(
-    SitePointer site, Machine machine, QString bootBefore, Say say, std::stop_token stop)
+    ClusterPointer cluster, Machine machine, QString bootBefore, Say say, std::stop_token stop)
 {
     say(Text::tr("%1 to come back without its data of etcd").arg(machine.name));
-    const auto end = site->clock->now() + kLongestStart;
-    const MachineApiPointer talos = site->runningTalos(machine);
-    for (int attempt = 0; site->clock->now() < end; ++attempt) {
+    const auto end = cluster->clock->now() + kLongestStart;
+    const MachineApiPointer talos = cluster->runningTalos(machine);
+    for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
         const auto boot = co_await talos->bootId(stop);
         if (boot && *boot != bootBefore) {
             const auto hasData = co_await hasEtcdData(talos, stop);
@@ -208,19 +207,19 @@ Async<void> awaitEmpty(
                 co_return {};
             }
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(steps::kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("%1 did not come back after its data of etcd was wiped; look at its console in "
-                 "Proxmox, then run this again")
+        Text::tr("%1 did not come back after its data of etcd was wiped; look at its console, then "
+                 "run this again")
             .arg(machine.name));
 }
 
-Async<void> wipe(SitePointer site, QList<Machine> machines, Say say, std::stop_token stop)
+Async<void> wipe(ClusterPointer cluster, QList<Machine> machines, Say say, std::stop_token stop)
 {
     QStringList boots;
     for (const Machine &machine : std::as_const(machines)) {
-        const MachineApiPointer talos = site->runningTalos(machine);
+        const MachineApiPointer talos = cluster->runningTalos(machine);
         CASTELLO_CO_TRY(boot, talos->bootId(stop));
         boots.append(boot);
         // A lost answer: whether it starts anew is seen below.
@@ -230,20 +229,21 @@ Async<void> wipe(SitePointer site, QList<Machine> machines, Say say, std::stop_t
         }
     }
     for (qsizetype i = 0; i < machines.size(); ++i) {
-        CASTELLO_CO_CHECK(awaitEmpty(site, machines.at(i), boots.at(i), say, stop));
+        CASTELLO_CO_CHECK(awaitEmpty(cluster, machines.at(i), boots.at(i), say, stop));
     }
     co_return {};
 }
 
 /// Uploads and begins until the machine has taken both. It has no data, so that a second call after
 /// a lost answer finds the first one's.
-Async<void> restore(SitePointer site, Machine machine, EtcdFile file, Say say, std::stop_token stop)
+Async<void> restore(
+    ClusterPointer cluster, Machine machine, EtcdFile file, Say say, std::stop_token stop)
 {
     say(Text::tr("%1 to take the snapshot").arg(machine.name));
-    const auto end = site->clock->now() + kLongestStart;
-    const MachineApiPointer talos = site->runningTalos(machine);
+    const auto end = cluster->clock->now() + kLongestStart;
+    const MachineApiPointer talos = cluster->runningTalos(machine);
     Error last;
-    for (int attempt = 0; site->clock->now() < end; ++attempt) {
+    for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
         if (const auto rewound = file.rewind(); !rewound) {
             co_return std::unexpected(rewound.error());
         }
@@ -257,24 +257,24 @@ Async<void> restore(SitePointer site, Machine machine, EtcdFile file, Say say, s
             co_return std::unexpected(Error(begun.error()).within(machine.name));
         }
         last = begun.error();
-        CASTELLO_CO_CHECK(site->clock->sleepFor(steps::kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
         Text::tr("%1 did not take the snapshot; run this again").arg(machine.name),
         last.toString());
 }
 
-Async<void> awaitEtcd(SitePointer site, Machine machine, Say say, std::stop_token stop)
+Async<void> awaitEtcd(ClusterPointer cluster, Machine machine, Say say, std::stop_token stop)
 {
     say(Text::tr("etcd to come up on %1").arg(machine.name));
-    const auto end = site->clock->now() + kLongestStart;
-    const MachineApiPointer talos = site->runningTalos(machine);
-    for (int attempt = 0; site->clock->now() < end; ++attempt) {
+    const auto end = cluster->clock->now() + kLongestStart;
+    const MachineApiPointer talos = cluster->runningTalos(machine);
+    for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
         const auto members = co_await talos->etcdMembers(stop);
         if (members && !members->isEmpty()) {
             co_return {};
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(steps::kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
         Text::tr("etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; "
@@ -282,7 +282,8 @@ Async<void> awaitEtcd(SitePointer site, Machine machine, Say say, std::stop_toke
             .arg(machine.name));
 }
 
-Async<void> carryOutRecovery(SitePointer site, EtcdRecovery plan, Say say, std::stop_token stop)
+Async<void> carryOutRecovery(
+    ClusterPointer cluster, EtcdRecovery plan, Say say, std::stop_token stop)
 {
     RecoveryState state {plan.snapshot, {}};
     if (plan.survivor) {
@@ -291,33 +292,33 @@ Async<void> carryOutRecovery(SitePointer site, EtcdRecovery plan, Say say, std::
                 say(Text::tr("the data of etcd to come from %1").arg(machine));
             }
         };
-        CASTELLO_CO_TRY(kept, saveEtcdData(site, *plan.survivor, site->now(), tell, stop));
+        CASTELLO_CO_TRY(kept, saveEtcdData(cluster, *plan.survivor, cluster->now(), tell, stop));
         state.snapshot = kept.backup.path;
     }
-    if (!plan.survivor && !plan.wiped.isEmpty() && !readRecoveryState(*site)) {
+    if (!plan.survivor && !plan.wiped.isEmpty() && !readRecoveryState(*cluster->site)) {
         // Newer than what is restored, perhaps, and else gone: without a copy nothing is wiped.
-        CASTELLO_CO_TRY(newest, newestOf(site, plan.wiped, stop));
-        CASTELLO_CO_TRY(
-            kept, saveEtcdData(site, newest, site->now(), [](const QString &, qint64) { }, stop));
+        CASTELLO_CO_TRY(newest, newestOf(cluster, plan.wiped, stop));
+        CASTELLO_CO_TRY(kept,
+            saveEtcdData(cluster, newest, cluster->now(), [](const QString &, qint64) { }, stop));
         say(Text::tr("what %1 has is kept in %2").arg(newest.name, kept.backup.path));
     }
-    CASTELLO_CO_TRY(file, EtcdFile::open(site, state.snapshot, stop));
+    CASTELLO_CO_TRY(file, EtcdFile::open(cluster->site, state.snapshot, stop));
     // A person was asked and data were copied meanwhile: a majority may be back.
-    CASTELLO_CO_TRY(now, lookAtControlPlanes(site, stop));
-    if (const auto needed = requireNeed(*site, now, true); !needed) {
+    CASTELLO_CO_TRY(now, lookAtControlPlanes(cluster, stop));
+    if (const auto needed = requireNeed(*cluster, now, true); !needed) {
         co_return std::unexpected(needed.error());
     }
-    if (const auto written = writeRecoveryState(*site, state); !written) {
+    if (const auto written = writeRecoveryState(*cluster->site, state); !written) {
         co_return std::unexpected(written.error());
     }
-    CASTELLO_CO_CHECK(wipe(site, plan.wiped, say, stop));
+    CASTELLO_CO_CHECK(wipe(cluster, plan.wiped, say, stop));
     const Machine first = (plan.wiped + plan.empty).first();
     state.machine = first.id;
-    if (const auto written = writeRecoveryState(*site, state); !written) {
+    if (const auto written = writeRecoveryState(*cluster->site, state); !written) {
         co_return std::unexpected(written.error());
     }
-    CASTELLO_CO_CHECK(restore(site, first, file, say, stop));
-    CASTELLO_CO_CHECK(awaitEtcd(site, first, say, stop));
+    CASTELLO_CO_CHECK(restore(cluster, first, file, say, stop));
+    CASTELLO_CO_CHECK(awaitEtcd(cluster, first, say, stop));
     co_return {};
 }
 
@@ -325,34 +326,34 @@ Async<void> carryOutRecovery(SitePointer site, EtcdRecovery plan, Say say, std::
 
 Async<EtcdRecovery> proposeRecovery(SitePointer site, QString from, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(world, observeWorld(site, stop));
-    if (!site->access) {
+    CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
+    if (!cluster->hasAccess()) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("the castle's secrets %1 are not here; restore the file from Git: without it "
                      "nobody can talk to its machines")
-                .arg(bundlePath(*site)));
+                .arg(bundlePath(*cluster->site)));
     }
-    const auto begun = readRecoveryState(*site);
-    CASTELLO_CO_TRY(survey, lookPatiently(site, begun || !from.isEmpty(), stop));
-    EtcdRecovery plan;
+    const auto begun = readRecoveryState(*cluster->site);
+    CASTELLO_CO_TRY(survey, lookPatiently(cluster, begun || !from.isEmpty(), stop));
+    EtcdRecovery plan {cluster};
     if (begun && begun->machine && survey.hasMajority) {
         plan.isRestored = true;
         co_return plan;
     }
     if (begun && survey.hasMajority) { // it came back before anything was restored
-        forgetRecoveryState(*site);
+        forgetRecoveryState(*cluster->site);
     }
     const auto isBegun = [&begun](const Machine &machine) { return begun->machine == machine.id; };
     const QList<Machine> away = survey.silent + survey.off;
     if (begun && std::ranges::any_of(away, isBegun)) {
         co_return failure(ErrorCode::Conflict,
             Text::tr("%1 was given the snapshot by an earlier run and does not answer. Wait until "
-                     "it does, or start it; if it never will, destroy its VM in Proxmox. Then run "
+                     "it does, or start it; if it never will, destroy its VM. Then run "
                      "this again")
                 .arg(std::ranges::find_if(away, isBegun)->name));
     }
     const bool isDecided = begun || (!from.isEmpty() && survey.off.isEmpty());
-    if (const auto needed = requireNeed(*site, survey, isDecided); !needed) {
+    if (const auto needed = requireNeed(*cluster, survey, isDecided); !needed) {
         co_return std::unexpected(needed.error());
     }
     plan.wiped = survey.withData;
@@ -366,30 +367,31 @@ Async<EtcdRecovery> proposeRecovery(SitePointer site, QString from, std::stop_to
             Text::tr("no control plane is there that etcd could be recovered on; “castello deploy” "
                      "makes the machines. Then run this again"));
     }
-    if (const auto chosen = chooseSource(*site, from, begun, plan); !chosen) {
+    if (const auto chosen = chooseSource(*cluster, from, begun, plan); !chosen) {
         co_return std::unexpected(chosen.error());
     }
     if (plan.snapshot.isEmpty()) {
-        CASTELLO_CO_TRY(newest, newestOf(site, plan.wiped, stop));
+        CASTELLO_CO_TRY(newest, newestOf(cluster, plan.wiped, stop));
         plan.survivor = newest;
     } else {
-        CASTELLO_CO_TRY(file, EtcdFile::open(site, plan.snapshot, stop));
+        CASTELLO_CO_TRY(file, EtcdFile::open(cluster->site, plan.snapshot, stop));
     }
     co_return plan;
 }
 
-Async<void> recoverEtcd(SitePointer site, EtcdRecovery recovery, Say say, std::stop_token stop)
+Async<void> recoverEtcd(EtcdRecovery recovery, Say say, std::stop_token stop)
 {
+    const ClusterPointer cluster = recovery.cluster;
     if (recovery.isRestored) {
-        forgetRecoveryState(*site);
+        forgetRecoveryState(*cluster->site);
         co_return {};
     }
-    CASTELLO_CO_CHECK(takeLease(site, Plan(), stop));
-    const auto done = co_await carryOutRecovery(site, std::move(recovery), say, stop);
+    CASTELLO_CO_CHECK(takeLease(cluster, Plan(), stop));
+    const auto done = co_await carryOutRecovery(cluster, std::move(recovery), say, stop);
     if (done) {
-        forgetRecoveryState(*site);
+        forgetRecoveryState(*cluster->site);
     }
-    co_await endLease(site, stop);
+    co_await endLease(cluster, stop);
     co_return done;
 }
 

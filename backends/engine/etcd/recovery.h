@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/engine/cluster.h"
 #include "backends/engine/etcd/etcdkeeping.h"
 
 #include <functional>
@@ -14,6 +15,7 @@ namespace castello {
 /// What would be done.
 struct EtcdRecovery
 {
+    ClusterPointer cluster {}; ///< what carries it out
     /// Whose data is taken, the newest there is; nothing = `snapshot`.
     std::optional<Machine> survivor {};
     QString snapshot {}; ///< path of the file
@@ -31,14 +33,12 @@ struct EtcdRecovery
 /// Conflict (a majority lives, or may live: says what to do instead); NotFound (nothing to recover
 /// from, or nobody to recover on: says what makes them); as openSnapshot of the file.
 [[nodiscard]] Async<EtcdRecovery> proposeRecovery(
-    std::shared_ptr<Site> site, QString from, std::stop_token stop);
+    SitePointer site, QString from, std::stop_token stop);
 
 /// Does it. Killed at any moment it goes on when it is proposed and carried out again: what is
 /// taken from a machine is kept beside the castle before that is wiped. `say` names what is waited
 /// for. Precondition: the journal is taken. Errors: as takeLease, saveEtcdData; Timeout.
-[[nodiscard]] Async<void> recoverEtcd(std::shared_ptr<Site> site,
-    EtcdRecovery recovery,
-    std::function<void(const QString &)> say,
-    std::stop_token stop);
+[[nodiscard]] Async<void> recoverEtcd(
+    EtcdRecovery recovery, std::function<void(const QString &)> say, std::stop_token stop);
 
 } // namespace castello

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/recoverystate.h"
 
+#include "backends/engine/site.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QJsonDocument>

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
+#include "model/castle/machine.h"
 
 namespace castello {
 

@@ -3,9 +3,10 @@
 #include "backends/engine/files/generate.h"
 
 #include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/observer.h"
+#include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
-#include "model/generate/flux/generateflux.h"
-#include "model/generate/site/generatesites.h"
+#include "model/generate/generators.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/generatetalos.h"
 #include "model/generate/talos/talosconfig.h"
@@ -40,34 +41,33 @@ CertificateAndKey talosAdminFor(
         return value == nullptr ? QByteArray() : QByteArray::fromBase64(value->text().toLatin1());
     };
     const QByteArray certificate = pemAt(u"crt");
-    const bool serves = pemAt(u"ca") == site.access->bundle.os.certificate
+    const bool serves = pemAt(u"ca") == site.access().bundle.os.certificate
         && QSslCertificate(certificate).expiryDate() > site.now().addMonths(6);
     return serves ? CertificateAndKey {certificate, Secret(pemAt(u"key"))}
-                  : site.access->talosAdmin;
+                  : site.access().talosAdmin;
 }
 
 } // namespace
 
-Async<FolderFindings> writeRepositories(
-    std::shared_ptr<Site> site, QString folder, std::stop_token stop)
+Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::stop_token stop)
 {
     CASTELLO_CO_TRY(wasMade, ensureAccess(site, stop));
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
-    const auto infrastructure = generateTalos(site->castle,
-        site->access->bundle,
-        talosAdminFor(*site, QDir(folder).filePath(u"infrastructure"_s), encryption),
-        {site->extraSubjectNames});
-    if (!infrastructure) {
-        co_return std::unexpected(infrastructure.error());
-    }
-    const auto workloads = generateFlux(site->castle);
-    if (!workloads) {
-        co_return std::unexpected(workloads.error());
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    const GeneratorInput input {cluster->castle,
+        site->access().bundle,
+        talosAdminFor(*site, QDir(folder).filePath(kInfrastructureFolder), encryption),
+        site->extraSubjectNames};
+    QList<std::pair<QString, QList<GeneratedFile>>> made; // all, before anything is written
+    for (const Generator &generator : generators()) {
+        const auto files = generator.generate(input);
+        if (!files) {
+            co_return std::unexpected(files.error());
+        }
+        made.append({generator.folder, *files});
     }
     FolderFindings all;
-    for (const auto &[repository, files] : {std::pair(u"infrastructure/"_s, *infrastructure),
-             std::pair(u"workloads/"_s, *workloads),
-             std::pair(u"sites/"_s, generateSites(site->castle))}) {
+    for (const auto &[repository, files] : std::as_const(made)) {
         const auto findings = updateGeneratedFolder(
             QDir(folder).filePath(repository), site->castleId, files, encryption);
         if (!findings) {
@@ -83,43 +83,45 @@ Async<FolderFindings> writeRepositories(
     co_return all;
 }
 
-Async<QList<GeneratedFile>> revealFiles(std::shared_ptr<Site> site, std::stop_token stop)
+Async<QList<GeneratedFile>> revealFiles(SitePointer site, std::stop_token stop)
 {
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("%1 has no secrets yet: the first deploy makes them").arg(site->castle.name));
     }
-    const auto files = generateTalos(
-        site->castle, site->access->bundle, site->access->talosAdmin, {site->extraSubjectNames});
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    const auto files = generateTalos(cluster->castle,
+        site->access().bundle,
+        site->access().talosAdmin,
+        {site->extraSubjectNames});
     if (!files) {
         co_return std::unexpected(files.error());
     }
     co_return *files;
 }
 
-Async<GeneratedFile> administratorKubeconfig(std::shared_ptr<Site> site, std::stop_token stop)
+Async<GeneratedFile> administratorKubeconfig(SitePointer site, std::stop_token stop)
 {
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("%1 has no cluster yet: the first deploy makes it").arg(site->castle.name));
     }
-    QUrl server(clusterEndpointUrl(site->castle));
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    QUrl server(clusterEndpointUrl(cluster->castle));
     const SocketAddress endpoint {server.host(), quint16(server.port())};
     CASTELLO_CO_TRY(dialled, site->addresses->resolve(endpoint, stop)); // of the lab a port here
     server.setHost(dialled.host);
     server.setPort(dialled.port);
     co_return generateKubeconfig(site->castle.name,
         server.toString(),
-        site->access->bundle.kubernetes.certificate,
-        site->access->kubernetesAdmin);
+        site->access().bundle.kubernetes.certificate,
+        site->access().kubernetesAdmin);
 }
 
-Async<GeneratedFile> clientTalosconfig(std::shared_ptr<Site> site,
-    QStringList roles,
-    std::chrono::hours validity,
-    std::stop_token stop)
+Async<GeneratedFile> clientTalosconfig(
+    SitePointer site, QStringList roles, std::chrono::hours validity, std::stop_token stop)
 {
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
@@ -130,12 +132,15 @@ Async<GeneratedFile> clientTalosconfig(std::shared_ptr<Site> site,
     if (!client) {
         co_return std::unexpected(client.error());
     }
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
     QList<IpAddress> endpoints;
-    for (const Machine &machine : site->controlPlanes()) {
-        endpoints.append(machine.address());
+    for (const Machine &machine : cluster->controlPlanes()) {
+        if (const auto address = cluster->addressOf(machine.id)) {
+            endpoints.append(*address);
+        }
     }
     co_return generateTalosconfig(
-        site->castle.name, endpoints, site->access->bundle.os.certificate, *client);
+        site->castle.name, endpoints, site->access().bundle.os.certificate, *client);
 }
 
 } // namespace castello

@@ -5,6 +5,7 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/site.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -39,7 +40,7 @@ QStringList filesToKeep(const Site &site)
     return files;
 }
 
-Async<QString> describeKeeping(std::shared_ptr<Site> site, std::stop_token stop)
+Async<QString> describeKeeping(SitePointer site, std::stop_token stop)
 {
     const QString &remote = site->castle.gitops.infrastructure->remote;
     Result<KeptFiles> kept;
@@ -66,7 +67,7 @@ Async<QString> describeKeeping(std::shared_ptr<Site> site, std::stop_token stop)
                               : Text::tr("%1 gets: %2").arg(remote, names.join(", "_L1));
 }
 
-Async<void> keepInfrastructure(std::shared_ptr<Site> site, std::stop_token stop)
+Async<void> keepInfrastructure(SitePointer site, std::stop_token stop)
 {
     if (site->infrastructureTrouble) {
         co_return std::unexpected(*site->infrastructureTrouble);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 
 /// The infrastructure repository: what it takes to reach the castle from another computer lies
 /// there before there is a machine. Precondition of all: site->infrastructure is set.
@@ -15,9 +15,9 @@ namespace castello {
 
 /// For the notes of a plan: what would be committed and pushed, or why that is not possible; empty
 /// = all of it is kept. Errors: Cancelled.
-[[nodiscard]] Async<QString> describeKeeping(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<QString> describeKeeping(SitePointer site, std::stop_token stop);
 
 /// Commits the files and pushes. Errors: those of keepFiles.
-[[nodiscard]] Async<void> keepInfrastructure(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<void> keepInfrastructure(SitePointer site, std::stop_token stop);
 
 } // namespace castello

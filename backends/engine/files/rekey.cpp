@@ -4,6 +4,7 @@
 
 #include "backends/engine/files/infrastructure.h"
 #include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
 
 #include <QCoreApplication>
@@ -37,7 +38,7 @@ bool areSecretsShared(const Site &site)
            });
 }
 
-Async<void> shareSecrets(std::shared_ptr<Site> site, std::stop_token stop)
+Async<void> shareSecrets(SitePointer site, std::stop_token stop)
 {
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
     const bool isOneOfThem

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 
 #include <stop_token>
 
@@ -15,6 +15,6 @@ namespace castello {
 [[nodiscard]] bool areSecretsShared(const Site &site);
 
 /// Errors: InvalidInput when we would lock ourselves out; as shareSopsFile.
-[[nodiscard]] Async<void> shareSecrets(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<void> shareSecrets(SitePointer site, std::stop_token stop);
 
 } // namespace castello

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/files/sitesecrets.h"
 
+#include "backends/engine/site.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
@@ -15,8 +16,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-using SitePointer = std::shared_ptr<Site>;
 
 struct Text
 {
@@ -76,13 +75,13 @@ std::unexpected<Error> noIdentity(const Site &site)
             .arg(site.keys->description(), kOperatorIdentityName));
 }
 
-Result<void> take(Site &site, SecretsBundle bundle)
+Result<void> take(const Site &site, SecretsBundle bundle)
 {
     auto access = makeClusterAccess(std::move(bundle), validityStart());
     if (!access) {
         return std::unexpected(std::move(access).error());
     }
-    site.access = *std::move(access);
+    site.secrets->access = *std::move(access);
     return {};
 }
 
@@ -95,7 +94,7 @@ QString bundlePath(const Site &site)
 
 Async<bool> loadAccess(SitePointer site, std::stop_token stop)
 {
-    if (site->access) {
+    if (site->hasAccess()) {
         co_return true;
     }
     if (!QFileInfo::exists(bundlePath(*site))) {
@@ -117,7 +116,7 @@ Async<bool> loadAccess(SitePointer site, std::stop_token stop)
 
 Async<bool> ensureAccess(SitePointer site, std::stop_token stop)
 {
-    if (site->access) {
+    if (site->hasAccess()) {
         co_return false;
     }
     CASTELLO_CO_TRY(identities, identitiesOf(site, stop));
@@ -152,7 +151,18 @@ Async<void> adoptSecrets(SitePointer site, SecretsBundle bundle, std::stop_token
 Result<CertificateAndKey> issueTalosClient(
     const Site &site, const QStringList &roles, std::chrono::hours validity)
 {
-    return issueTalosAdmin(site.access->bundle, roles, validityStart(), validity);
+    return issueTalosAdmin(site.access().bundle, roles, validityStart(), validity);
+}
+
+Async<QString> keepKubeconfig(SitePointer site, Secret kubeconfig, std::stop_token stop)
+{
+    const GeneratedFile file {
+        kKubeconfigFile, kubeconfig.reveal().toByteArray(), Sensitivity::Secret};
+    CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
+    if (const auto written = writeGeneratedFiles(site->filesFolder, {file}, encryption); !written) {
+        co_return std::unexpected(written.error());
+    }
+    co_return QString(site->filesFolder);
 }
 
 Async<FileEncryption> encryptionOf(SitePointer site, std::stop_token stop)

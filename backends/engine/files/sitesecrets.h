@@ -3,8 +3,9 @@
 #pragma once
 
 #include "backends/engine/files/filewriter.h"
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 #include "backends/secrets/sops/sops.h"
+#include "model/secrets/secretsbundle.h"
 
 #include <memory>
 
@@ -18,27 +19,31 @@ inline constexpr QLatin1StringView kKubeconfigFile {"kubernetes/kubeconfig"};
 /// Absolute path of the encrypted bundle.
 [[nodiscard]] QString bundlePath(const Site &site);
 
-/// Reads the bundle if it is there and sets site->access; false when there is none yet. Makes
+/// Opens the bundle if it is there (Site::secrets); false when there is none yet. Makes
 /// nothing. Errors: PermissionDenied when no identity opens it; those of the key store.
-[[nodiscard]] Async<bool> loadAccess(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<bool> loadAccess(SitePointer site, std::stop_token stop);
 
 /// As loadAccess, but makes and writes the bundle when there is none (and in the lab the operator's
 /// identity). True when it was made.
 /// Errors: InvalidInput when the castle names no operator to encrypt for.
-[[nodiscard]] Async<bool> ensureAccess(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<bool> ensureAccess(SitePointer site, std::stop_token stop);
 
 /// Writes secrets that a cluster has already as the castle's bundle, encrypted for its operators.
 /// Errors: Conflict when the castle has one; as ensureAccess.
 [[nodiscard]] Async<void> adoptSecrets(
-    std::shared_ptr<Site> site, SecretsBundle bundle, std::stop_token stop);
+    SitePointer site, SecretsBundle bundle, std::stop_token stop);
 
 /// A client certificate for the Talos API with these roles, `os:admin` or `os:reader`.
 /// Precondition: access is set. Errors: InvalidInput when the bundle's authority cannot sign.
 [[nodiscard]] Result<CertificateAndKey> issueTalosClient(
     const Site &site, const QStringList &roles, std::chrono::hours validity);
 
+/// Keeps the administrator's kubeconfig, encrypted. Returns the folder where it lies.
+[[nodiscard]] Async<QString> keepKubeconfig(
+    SitePointer site, Secret kubeconfig, std::stop_token stop);
+
 /// Who can open what the site writes. Errors: InvalidInput (no operators), NotFound (no identity).
-[[nodiscard]] Async<FileEncryption> encryptionOf(std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<FileEncryption> encryptionOf(SitePointer site, std::stop_token stop);
 
 /// How Kubernetes Secrets are encrypted: what they are called stays readable.
 [[nodiscard]] SopsRules manifestRules(const FileEncryption &encryption);

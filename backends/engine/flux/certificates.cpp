@@ -3,6 +3,7 @@
 #include "backends/engine/flux/certificates.h"
 
 #include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/generate/flux/fluxcomponents.h"
 #include "model/yaml/yamljson.h"
@@ -22,8 +23,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
-
 /// An order that goes well takes half a minute; one that cannot is tried for days.
 constexpr auto kPatience = 2min;
 const QString kApi = u"cert-manager.io/v1"_s;
@@ -34,9 +33,9 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(castello::Certificates)
 };
 
-QString pathOf(const Site &site)
+QString pathOf(const Cluster &cluster)
 {
-    return QDir(site.filesFolder).absoluteFilePath(kCertificatesFile);
+    return QDir(cluster.site->filesFolder).absoluteFilePath(kCertificatesFile);
 }
 
 KubernetesRef certificatesIn(const QString &space = {})
@@ -123,9 +122,9 @@ bool isExpired(const QJsonObject &secret)
 }
 
 /// The Secrets in the file; none without one.
-Result<QList<QJsonObject>> keptSecrets(const Site &site, const QList<AgeIdentity> &identities)
+Result<QList<QJsonObject>> keptSecrets(const Cluster &cluster, const QList<AgeIdentity> &identities)
 {
-    return readSopsFile(pathOf(site), identities)
+    return readSopsFile(pathOf(cluster), identities)
         .transform([](const std::optional<YamlValue> &document) {
             QList<QJsonObject> secrets;
             const QJsonObject list = toJson(document.value_or(YamlValue())).toObject();
@@ -138,13 +137,14 @@ Result<QList<QJsonObject>> keptSecrets(const Site &site, const QList<AgeIdentity
 
 /// With its namespace, which Flux has not made yet.
 Async<void> plantSecret(
-    SitePointer site, KubernetesObjects objects, QJsonObject secret, std::stop_token stop)
+    ClusterPointer cluster, KubernetesObjects objects, QJsonObject secret, std::stop_token stop)
 {
     const QJsonObject space {{u"apiVersion"_s, u"v1"_s},
         {u"kind"_s, u"Namespace"_s},
         {u"metadata"_s, QJsonObject {{u"name"_s, refOf(secret).space}}}};
     for (const QJsonObject &object : {space, secret}) {
-        CASTELLO_CO_CHECK(steps::applyPatiently(site, objects, object, steps::kHandedOver, stop));
+        CASTELLO_CO_CHECK(
+            steps::applyPatiently(cluster, objects, object, steps::kHandedOver, stop));
     }
     co_return {};
 }
@@ -166,17 +166,17 @@ Async<QString> challengeWords(KubernetesObjects objects, QString space, std::sto
 
 } // namespace
 
-Async<int> saveCertificates(SitePointer site, std::stop_token stop)
+Async<int> saveCertificates(ClusterPointer cluster, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     const KubernetesObjects objects = kubernetes->objects();
     CASTELLO_CO_TRY(certificates, objects.list(certificatesIn(), stop));
     CASTELLO_CO_TRY(issuers, objects.list({kApi, u"ClusterIssuer"_s}, stop));
-    CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
-    const auto before = keptSecrets(*site, encryption.identities);
+    CASTELLO_CO_TRY(encryption, encryptionOf(cluster->site, stop));
+    const auto before = keptSecrets(*cluster, encryption.identities);
     if (!before) {
         co_return std::unexpected(before.error());
     }
@@ -199,7 +199,7 @@ Async<int> saveCertificates(SitePointer site, std::stop_token stop)
     std::ranges::copy(kept, std::back_inserter(items));
     const QJsonObject list {
         {u"apiVersion"_s, u"v1"_s}, {u"kind"_s, u"List"_s}, {u"items"_s, items}};
-    const auto written = writeSopsFile(pathOf(*site),
+    const auto written = writeSopsFile(pathOf(*cluster),
         yamlFromJson(list),
         manifestRules(encryption),
         encryption.identities,
@@ -210,33 +210,38 @@ Async<int> saveCertificates(SitePointer site, std::stop_token stop)
     co_return int(std::ranges::count_if(kept, isCertificate));
 }
 
-Async<void> requireDnsToken(SitePointer site, std::stop_token stop)
+std::optional<Error> dnsTrouble(const Site &site)
 {
-    if (!site->dnsTrouble) {
+    return site.dnsTrouble;
+}
+
+Async<void> requireDnsToken(ClusterPointer cluster, std::stop_token stop)
+{
+    if (!cluster->site->dnsTrouble) {
         co_return {};
     }
-    if (const auto kubernetes = site->kubernetes()) {
+    if (const auto kubernetes = cluster->kubernetes()) {
         const KubernetesRef token {u"v1"_s, u"Secret"_s, kCertManager, kDnsTokenSecret};
         const auto planted = co_await kubernetes->objects().read(token, stop);
         if (planted && *planted) {
             co_return {}; // by another of the castle's operators
         }
     }
-    co_return std::unexpected(*site->dnsTrouble);
+    co_return std::unexpected(*cluster->site->dnsTrouble);
 }
 
-Async<void> plantDnsToken(SitePointer site, KubernetesObjects objects, std::stop_token stop)
+Async<void> plantDnsToken(ClusterPointer cluster, KubernetesObjects objects, std::stop_token stop)
 {
-    const auto &settings = site->castle.components.certManager;
+    const auto &settings = cluster->castle.components.certManager;
     if (!settings || settings->challenge == AcmeChallenge::Http) {
         co_return {};
     }
-    if (site->dnsTrouble) {
-        CASTELLO_CO_CHECK(requireDnsToken(site, stop));
+    if (cluster->site->dnsTrouble) {
+        CASTELLO_CO_CHECK(requireDnsToken(cluster, stop));
         co_return {};
     }
-    const QString token = QString::fromUtf8(site->dnsToken.reveal().trimmed());
-    co_return co_await plantSecret(site,
+    const QString token = QString::fromUtf8(cluster->site->dnsToken.reveal().trimmed());
+    co_return co_await plantSecret(cluster,
         objects,
         {{u"apiVersion"_s, u"v1"_s},
             {u"kind"_s, u"Secret"_s},
@@ -246,13 +251,14 @@ Async<void> plantDnsToken(SitePointer site, KubernetesObjects objects, std::stop
         stop);
 }
 
-Async<int> plantCertificates(SitePointer site, KubernetesObjects objects, std::stop_token stop)
+Async<int> plantCertificates(
+    ClusterPointer cluster, KubernetesObjects objects, std::stop_token stop)
 {
-    if (!site->castle.components.certManager || !QFileInfo::exists(pathOf(*site))) {
+    if (!cluster->castle.components.certManager || !QFileInfo::exists(pathOf(*cluster))) {
         co_return 0;
     }
-    CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
-    const auto kept = keptSecrets(*site, encryption.identities);
+    CASTELLO_CO_TRY(encryption, encryptionOf(cluster->site, stop));
+    const auto kept = keptSecrets(*cluster, encryption.identities);
     if (!kept) {
         co_return std::unexpected(kept.error());
     }
@@ -262,25 +268,25 @@ Async<int> plantCertificates(SitePointer site, KubernetesObjects objects, std::s
         if (found) {
             continue;
         }
-        CASTELLO_CO_CHECK(plantSecret(site, objects, secret, stop));
+        CASTELLO_CO_CHECK(plantSecret(cluster, objects, secret, stop));
         planted += isCertificate(secret) ? 1 : 0;
     }
     co_return planted;
 }
 
-Async<QString> awaitCertificate(SitePointer site,
+Async<QString> awaitCertificate(ClusterPointer cluster,
     KubernetesObjects objects,
     QString kustomization,
     steps::Say say,
     std::stop_token stop)
 {
     const QString app = kustomization.startsWith("app-"_L1) ? kustomization.sliced(4) : QString();
-    const QString host = site->castle.apps.value(app).host;
-    if (!site->castle.components.certManager || host.isEmpty()) {
+    const QString host = cluster->castle.apps.value(app).host;
+    if (!cluster->castle.components.certManager || host.isEmpty()) {
         co_return QString();
     }
-    const auto end = site->clock->now() + kPatience;
-    for (int attempt = 0; site->clock->now() < end; ++attempt) {
+    const auto end = cluster->clock->now() + kPatience;
+    for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
         const auto found = co_await objects.list(certificatesIn(app), stop);
         if (!found && !steps::mayPass(found.error())) {
             co_return std::unexpected(found.error());
@@ -301,10 +307,10 @@ Async<QString> awaitCertificate(SitePointer site,
             co_return QString();
         }
         say(Text::tr("the certificate of %1").arg(host));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(steps::kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     CASTELLO_CO_TRY(words, challengeWords(objects, app, stop));
-    const bool byDns = site->castle.components.certManager->challenge != AcmeChallenge::Http;
+    const bool byDns = cluster->castle.components.certManager->challenge != AcmeChallenge::Http;
     co_return words.isEmpty()
         ? (byDns ? Text::tr("%1 has no certificate yet, and gets it when the entry in your DNS is "
                             "seen, which can take some minutes")
@@ -314,12 +320,12 @@ Async<QString> awaitCertificate(SitePointer site,
         : Text::tr("%1 has no certificate yet: %2").arg(host, words);
 }
 
-Async<void> markRefusedCertificates(SitePointer site,
+Async<void> markRefusedCertificates(ClusterPointer cluster,
     KubernetesObjects objects,
     QList<ObservedKustomization> *parts,
     std::stop_token stop)
 {
-    if (!site->castle.components.certManager) {
+    if (!cluster->castle.components.certManager) {
         co_return {};
     }
     CASTELLO_CO_TRY(certificates, objects.list(certificatesIn(), stop));

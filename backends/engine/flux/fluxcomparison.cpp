@@ -3,6 +3,7 @@
 #include "backends/engine/flux/fluxcomparison.h"
 
 #include "backends/engine/flux/fluxstate.h"
+#include "backends/engine/site.h"
 #include "model/generate/flux/manifestfolder.h"
 #include "model/yaml/yamlreader.h"
 
@@ -215,7 +216,7 @@ Async<Compared> comparePart(KubernetesObjects objects,
 } // namespace
 
 Async<QList<ObservedKustomization>> compareWithGit(
-    std::shared_ptr<Site> site, KubernetesObjects objects, QStringList parts, std::stop_token stop)
+    SitePointer site, KubernetesObjects objects, QStringList parts, std::stop_token stop)
 {
     if (site->workloadsTrouble) {
         co_return std::unexpected(*site->workloadsTrouble);

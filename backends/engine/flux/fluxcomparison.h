@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 #include "backends/kubernetes/kubernetesobjects.h"
+#include "model/plan/observed.h"
 
 namespace castello {
 
@@ -14,6 +15,6 @@ namespace castello {
 /// count for no difference. Values that are encrypted in Git are neither compared nor told.
 /// Errors: Site::workloadsTrouble; those of fetchBranch and of KubernetesObjects.
 [[nodiscard]] Async<QList<ObservedKustomization>> compareWithGit(
-    std::shared_ptr<Site> site, KubernetesObjects objects, QStringList parts, std::stop_token stop);
+    SitePointer site, KubernetesObjects objects, QStringList parts, std::stop_token stop);
 
 } // namespace castello

@@ -19,8 +19,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
-
 constexpr auto kPatience = 10min;
 
 struct Text
@@ -64,7 +62,7 @@ Async<QStringList> partsMeant(KubernetesObjects objects, QString part, std::stop
     co_return meant;
 }
 
-Async<void> setRest(SitePointer site,
+Async<void> setRest(ClusterPointer cluster,
     KubernetesObjects objects,
     QList<KubernetesRef> parts,
     bool rests,
@@ -75,52 +73,61 @@ Async<void> setRest(SitePointer site,
             {u"kind"_s, which.kind},
             {u"metadata"_s, QJsonObject {{u"name"_s, which.name}, {u"namespace"_s, which.space}}},
             {u"spec"_s, QJsonObject {{u"suspend"_s, rests}}}};
-        CASTELLO_CO_CHECK(steps::applyPatiently(site, objects, wish, steps::kRests, stop));
+        CASTELLO_CO_CHECK(steps::applyPatiently(cluster, objects, wish, steps::kRests, stop));
     }
     co_return {};
 }
 
 /// Has Flux look at one part again, whatever was changed on the cluster since, and awaits its end.
-Async<void> reconcilePart(
-    SitePointer site, KubernetesObjects objects, QString name, steps::Say say, std::stop_token stop)
+Async<void> reconcilePart(ClusterPointer cluster,
+    KubernetesObjects objects,
+    QString name,
+    steps::Say say,
+    std::stop_token stop)
 {
     const KubernetesRef which = fluxKustomization(name);
     CASTELLO_CO_TRY(found, objects.read(which, stop));
     if (!found || isSuspended(*found)) {
         co_return {};
     }
-    CASTELLO_CO_TRY(asked, steps::requestLook(site, objects, which, stop));
+    CASTELLO_CO_TRY(asked, steps::requestLook(cluster, objects, which, stop));
     const auto hasAnswered = [asked](const QJsonObject &object) {
         return object.isEmpty() || steps::hasLooked(object, asked);
     };
     const auto tell = [say, name](const QJsonObject &object) {
         say(name + u": "_s + conditionMessage(object, u"Ready"_s));
     };
-    CASTELLO_CO_CHECK(steps::awaitObject(site, objects, which, hasAnswered, tell, stop));
-    CASTELLO_CO_CHECK(steps::awaitPart(site, objects, name, say, stop));
+    CASTELLO_CO_CHECK(steps::awaitObject(cluster, objects, which, hasAnswered, tell, stop));
+    CASTELLO_CO_CHECK(steps::awaitPart(cluster, objects, name, say, stop));
     co_return {};
 }
 
 /// The root first: it knows which parts there are in Git now. Those that need another wait for it
 /// by themselves.
-Async<QStringList> reconcile(
-    SitePointer site, KubernetesObjects objects, QString part, steps::Say say, std::stop_token stop)
+Async<QStringList> reconcile(ClusterPointer cluster,
+    KubernetesObjects objects,
+    QString part,
+    steps::Say say,
+    std::stop_token stop)
 {
     CASTELLO_CO_CHECK(partsMeant(objects, {}, stop)); // else there is nobody to wait for
-    CASTELLO_CO_CHECK(steps::refreshSource(site, objects, {}, say, stop));
+    CASTELLO_CO_CHECK(steps::refreshSource(cluster, objects, {}, say, stop));
     const QString root = fluxKustomization().name;
-    CASTELLO_CO_CHECK(reconcilePart(site, objects, root, say, stop));
+    CASTELLO_CO_CHECK(reconcilePart(cluster, objects, root, say, stop));
     CASTELLO_CO_TRY(parts, partsMeant(objects, part, stop));
     for (const QString &name : std::as_const(parts)) {
         if (name != root) {
-            CASTELLO_CO_CHECK(reconcilePart(site, objects, name, say, stop));
+            CASTELLO_CO_CHECK(reconcilePart(cluster, objects, name, say, stop));
         }
     }
     co_return parts;
 }
 
-Async<QStringList> rest(
-    SitePointer site, KubernetesObjects objects, QString part, bool rests, std::stop_token stop)
+Async<QStringList> rest(ClusterPointer cluster,
+    KubernetesObjects objects,
+    QString part,
+    bool rests,
+    std::stop_token stop)
 {
     CASTELLO_CO_TRY(parts, partsMeant(objects, part, stop));
     QList<KubernetesRef> all;
@@ -130,43 +137,43 @@ Async<QStringList> rest(
     if (parts.contains(fluxKustomization().name)) { // the root comes with the repository
         all.append(fluxSource());
     }
-    CASTELLO_CO_CHECK(setRest(site, objects, all, rests, stop));
+    CASTELLO_CO_CHECK(setRest(cluster, objects, all, rests, stop));
     co_return parts;
 }
 
 } // namespace
 
 Async<QList<ObservedKustomization>> orderFlux(
-    SitePointer site, FluxOrder order, QString part, steps::Say say, std::stop_token stop)
+    ClusterPointer cluster, FluxOrder order, QString part, steps::Say say, std::stop_token stop)
 {
     const Deadline deadline(kPatience, stop);
     const std::stop_token end = deadline.token();
-    CASTELLO_CO_TRY(hasAccess, loadAccess(site, end));
+    CASTELLO_CO_TRY(hasAccess, loadAccess(cluster->site, end));
     if (!hasAccess) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no cluster yet: the first deploy makes it").arg(site->castle.name));
+            Text::tr("%1 has no cluster yet: the first deploy makes it").arg(cluster->castle.name));
     }
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     const KubernetesObjects objects = kubernetes->objects();
     if (order == FluxOrder::Compare) {
         CASTELLO_CO_TRY(names, partsMeant(objects, part, end));
-        const auto compared = co_await compareWithGit(site, objects, names, end);
+        const auto compared = co_await compareWithGit(cluster->site, objects, names, end);
         if (!compared) {
             co_return std::unexpected(deadline.explain(compared.error()));
         }
         co_return *compared;
     }
     const auto parts = order == FluxOrder::Reconcile
-        ? co_await reconcile(site, objects, part, say, end)
-        : co_await rest(site, objects, part, order == FluxOrder::Suspend, end);
+        ? co_await reconcile(cluster, objects, part, say, end)
+        : co_await rest(cluster, objects, part, order == FluxOrder::Suspend, end);
     if (!parts) {
         co_return std::unexpected(deadline.explain(parts.error()));
     }
     ObservedGitOps seen;
-    CASTELLO_CO_CHECK(observeFluxParts(site, true, &seen, end));
+    CASTELLO_CO_CHECK(observeFluxParts(cluster, true, &seen, end));
     seen.kustomizations.removeIf(
         [&parts](const ObservedKustomization &one) { return !parts->contains(one.name); });
     co_return seen.kustomizations;

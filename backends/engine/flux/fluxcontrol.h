@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "backends/engine/steps/fluxrequests.h"
 
 namespace castello {
@@ -19,10 +19,7 @@ enum class FluxOrder {
 /// in the castle (`longhorn`, `blog`) or by its Kustomization. Returns the parts as they are then.
 /// Errors: NotFound, naming those that there are; what keeps Flux from it; those of
 /// KubernetesObjects. Limited to ten minutes.
-[[nodiscard]] Async<QList<ObservedKustomization>> orderFlux(std::shared_ptr<Site> site,
-    FluxOrder order,
-    QString part,
-    steps::Say say,
-    std::stop_token stop);
+[[nodiscard]] Async<QList<ObservedKustomization>> orderFlux(
+    ClusterPointer cluster, FluxOrder order, QString part, steps::Say say, std::stop_token stop);
 
 } // namespace castello

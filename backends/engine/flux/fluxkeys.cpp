@@ -3,6 +3,7 @@
 #include "backends/engine/flux/fluxkeys.h"
 
 #include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/site.h"
 #include "backends/git/knownhosts.h"
 #include "backends/secrets/pki/sshkey.h"
 #include "backends/secrets/sops/sopsfile.h"
@@ -20,8 +21,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-using SitePointer = std::shared_ptr<Site>;
 
 const QString kDeployKeyFile = u"bootstrap/flux-git.sops.yaml"_s;
 const QString kIdentityFile = u"bootstrap/sops-age.sops.yaml"_s;

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 #include "backends/kubernetes/kubernetesobjects.h"
+#include "model/castle/castle.h"
 
 #include <QJsonObject>
 
@@ -30,11 +31,10 @@ struct FluxKeys
 /// which may be empty), for its server knows that; and else makes one. Errors: NotFound when the
 /// castle names a cluster identity that is not here; those of encryptionOf and the files.
 [[nodiscard]] Async<FluxKeys> ensureFluxKeys(
-    std::shared_ptr<Site> site, QJsonObject planted, std::stop_token stop);
+    SitePointer site, QJsonObject planted, std::stop_token stop);
 
 /// The age recipient of the identity that the cluster gets, which is made when there is none: what
 /// `secrets.cluster` of the castle must say. Errors: as above.
-[[nodiscard]] Async<QString> ensureClusterIdentity(
-    std::shared_ptr<Site> site, std::stop_token stop);
+[[nodiscard]] Async<QString> ensureClusterIdentity(SitePointer site, std::stop_token stop);
 
 } // namespace castello

@@ -21,8 +21,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
-
 const QString kSystem = u"flux-system"_s;
 
 struct Text
@@ -81,9 +79,9 @@ bool isOutgrown(const QJsonObject &kustomization, const QList<FluxKustomization>
 }
 
 Async<QList<ObservedKustomization>> partsOf(
-    SitePointer site, KubernetesObjects objects, QString revision, std::stop_token stop)
+    ClusterPointer cluster, KubernetesObjects objects, QString revision, std::stop_token stop)
 {
-    const auto wanted = fluxKustomizations(site->castle);
+    const auto wanted = fluxKustomizations(cluster->castle);
     KubernetesRef all = fluxKustomization();
     all.name.clear();
     CASTELLO_CO_TRY(found, objects.list(all, stop));
@@ -117,9 +115,9 @@ Async<void> observeLonghorn(KubernetesObjects objects, ObservedGitOps *seen, std
 
 /// `manifest`: Flux's own objects; empty when nobody can say which those are now.
 Async<void> observeCluster(
-    SitePointer site, ObservedGitOps *seen, QByteArray manifest, std::stop_token stop)
+    ClusterPointer cluster, ObservedGitOps *seen, QByteArray manifest, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
@@ -128,7 +126,7 @@ Async<void> observeCluster(
     CASTELLO_CO_TRY(source, objects.read(fluxSource(), stop));
     CASTELLO_CO_TRY(root, objects.read(fluxKustomization(), stop));
     const QString revision = source ? revisionOf(*source) : QString();
-    const QList<YamlValue> wanted = fluxSyncObjects(site->castle);
+    const QList<YamlValue> wanted = fluxSyncObjects(cluster->castle);
     seen->isConnected = source && root && !revision.isEmpty()
         && holds(*source, essenceOf(wanted.at(0))) && holds(*root, essenceOf(wanted.at(1)))
         && stateOf(*root, revision).isReady;
@@ -139,22 +137,23 @@ Async<void> observeCluster(
                return std::ranges::any_of(
                    deployments, [&](const QJsonObject &found) { return runs(found, one); });
            });
-    if (!site->castle.components.longhorn) {
+    if (!cluster->castle.components.longhorn) {
         CASTELLO_CO_CHECK(observeLonghorn(objects, seen, stop));
     }
     co_return {};
 }
 
-Async<QList<ObservedKustomization>> partsNow(SitePointer site, std::stop_token stop)
+Async<QList<ObservedKustomization>> partsNow(ClusterPointer cluster, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     const KubernetesObjects objects = kubernetes->objects();
     CASTELLO_CO_TRY(source, objects.read(fluxSource(), stop));
-    CASTELLO_CO_TRY(parts, partsOf(site, objects, source ? revisionOf(*source) : QString(), stop));
-    const auto marked = co_await markRefusedCertificates(site, objects, &parts, stop);
+    CASTELLO_CO_TRY(
+        parts, partsOf(cluster, objects, source ? revisionOf(*source) : QString(), stop));
+    const auto marked = co_await markRefusedCertificates(cluster, objects, &parts, stop);
     if (!marked && marked.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(marked.error());
     }
@@ -245,10 +244,10 @@ Result<QList<QJsonObject>> objectsIn(const QByteArray &yaml)
     return objects;
 }
 
-Async<void> observeGitOps(SitePointer site, ObservedWorld *world, std::stop_token stop)
+Async<void> observeGitOps(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
     ObservedGitOps seen = world->gitOps.value_or(ObservedGitOps());
-    const auto update = co_await prepareWorkloads(site, stop);
+    const auto update = co_await prepareWorkloads(cluster->site, stop);
     if (update) {
         seen.isPushed = !update->isNeeded();
         seen.changes = update->changes;
@@ -260,9 +259,9 @@ Async<void> observeGitOps(SitePointer site, ObservedWorld *world, std::stop_toke
                            .arg(update.error().toString());
     }
     if (world->isKubernetesReachable) {
-        const auto manifest = co_await fluxManifest(site, stop);
+        const auto manifest = co_await fluxManifest(cluster->site, stop);
         const auto observed
-            = co_await observeCluster(site, &seen, manifest.value_or(QByteArray()), stop);
+            = co_await observeCluster(cluster, &seen, manifest.value_or(QByteArray()), stop);
         if (!observed && observed.error().code == ErrorCode::Cancelled) {
             co_return std::unexpected(observed.error());
         }
@@ -274,17 +273,17 @@ Async<void> observeGitOps(SitePointer site, ObservedWorld *world, std::stop_toke
     }
     // Nothing that lives is held up by a repository that is away; before there is anything, what is
     // wrong with it must come to light first.
-    seen.isPushed = seen.isPushed && (seen.trouble.isEmpty() || !site->observedVms.isEmpty());
+    seen.isPushed = seen.isPushed && (seen.trouble.isEmpty() || !cluster->vms.isEmpty());
     world->gitOps = seen;
     co_return {};
 }
 
 Async<void> observeFluxParts(
-    SitePointer site, bool isKubernetesReachable, ObservedGitOps *seen, std::stop_token stop)
+    ClusterPointer cluster, bool isKubernetesReachable, ObservedGitOps *seen, std::stop_token stop)
 {
     seen->kustomizations.clear();
     if (isKubernetesReachable) {
-        const auto parts = co_await partsNow(site, stop);
+        const auto parts = co_await partsNow(cluster, stop);
         if (!parts && parts.error().code == ErrorCode::Cancelled) {
             co_return std::unexpected(parts.error());
         }

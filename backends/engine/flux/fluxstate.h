@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "backends/kubernetes/kubernetesobjects.h"
 
 #include <QJsonObject>
@@ -37,12 +37,10 @@ namespace castello {
 /// How far repository and cluster are: completes world->gitOps, for a deploy. What cannot be read
 /// is told in it and is no error. Errors: Cancelled.
 [[nodiscard]] Async<void> observeGitOps(
-    std::shared_ptr<Site> site, ObservedWorld *world, std::stop_token stop);
+    ClusterPointer cluster, ObservedWorld *world, std::stop_token stop);
 
 /// Only how far Flux is with its parts, for a display. Errors: Cancelled.
-[[nodiscard]] Async<void> observeFluxParts(std::shared_ptr<Site> site,
-    bool isKubernetesReachable,
-    ObservedGitOps *seen,
-    std::stop_token stop);
+[[nodiscard]] Async<void> observeFluxParts(
+    ClusterPointer cluster, bool isKubernetesReachable, ObservedGitOps *seen, std::stop_token stop);
 
 } // namespace castello

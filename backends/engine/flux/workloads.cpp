@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/workloads.h"
 
+#include "backends/engine/site.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/generateflux.h"
 
@@ -14,8 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-using SitePointer = std::shared_ptr<Site>;
 
 /// Empty when this computer has none.
 QByteArray keptManifest(const QString &path, const QString &version)
@@ -91,6 +90,11 @@ Async<GitUpdate> prepareWorkloads(SitePointer site, std::stop_token stop)
     CASTELLO_CO_TRY(update,
         prepareUpdate(*site->workloads, {site->castleId, site->castle.name, *files}, site->now()));
     co_return update;
+}
+
+Async<void> pushPrepared(SitePointer site, GitUpdate update, std::stop_token stop)
+{
+    return pushBranch(*site->workloads, std::move(update.after), std::move(stop));
 }
 
 } // namespace castello

@@ -6,8 +6,6 @@
 #include "model/generate/talos/schematic.h"
 #include "model/plan/ownership.h"
 
-#include <QCryptographicHash>
-
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -26,15 +24,11 @@ struct Comparison
     std::optional<bool> hasEncryptedDisk {};
 };
 
-/// Those that the castle needs beside the guest agent, without which machines work, too.
 Async<QStringList> findMissingExtensions(
     MachineApiPointer talos, Schematic needed, std::stop_token stop)
 {
     QStringList missing;
     for (const QString &extension : std::as_const(needed.officialExtensions)) {
-        if (extension == "siderolabs/qemu-guest-agent"_L1) {
-            continue;
-        }
         const auto has = co_await talos->hasExtension(extension, stop);
         if (!has && has.error().code == ErrorCode::Cancelled) {
             co_return std::unexpected(has.error());
@@ -64,10 +58,10 @@ Async<Comparison> askMachine(
 }
 
 Async<Comparison> compareConfig(
-    std::shared_ptr<Site> site, Machine machine, bool answers, std::stop_token stop)
+    ClusterPointer cluster, Machine machine, bool answers, std::stop_token stop)
 {
-    const auto claim = readOwnershipClaim(site->observedVms.value(machine.id).description);
-    const auto config = site->machineConfig(machine);
+    const auto claim = cluster->vms.value(machine.id).claim;
+    const auto config = cluster->machineConfig(machine);
     if (!claim || !claim->hasConfig() || !config) {
         co_return Comparison {}; // it gets its config yet, or nobody knows what it was given
     }
@@ -76,10 +70,12 @@ Async<Comparison> compareConfig(
     if (!answers) {
         co_return Comparison {asNoted};
     }
-    const MachineApiPointer talos = site->runningTalos(machine);
+    const MachineApiPointer talos = cluster->runningTalos(machine);
     CASTELLO_CO_TRY(compared, askMachine(talos, Secret(config->content), asNoted, stop));
     if (compared.config != Config::Current) {
-        CASTELLO_CO_TRY(missing, findMissingExtensions(talos, schematicOf(site->castle), stop));
+        const Schematic needed
+            = schematicOf(cluster->castle, {}); // machines work without their platform's
+        CASTELLO_CO_TRY(missing, findMissingExtensions(talos, needed, stop));
         compared.missingExtensions = missing;
         CASTELLO_CO_TRY(isEncrypted, talos->isVolumeEncrypted(u"EPHEMERAL"_s, stop));
         compared.hasEncryptedDisk = isEncrypted;
@@ -89,23 +85,17 @@ Async<Comparison> compareConfig(
 
 } // namespace
 
-QString configDigestOf(QByteArrayView config)
+Async<void> compareConfigs(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
-    return QString::fromLatin1(
-        QCryptographicHash::hash(config, QCryptographicHash::Sha256).toHex());
-}
-
-Async<void> compareConfigs(std::shared_ptr<Site> site, ObservedWorld *world, std::stop_token stop)
-{
-    QList<Machine> living = site->machines;
+    QList<Machine> living = cluster->machines;
     living.removeIf(
         [world](const Machine &machine) { return !world->machines.contains(machine.id); });
     CASTELLO_CO_TRY(compared,
         inLanes<Comparison, Machine>(
-            living, kLooksAtOnce, [site, world, stop](const Machine &machine) {
+            living, kLooksAtOnce, [cluster, world, stop](const Machine &machine) {
                 const bool answers
                     = world->machines.value(machine.id).stage == ObservedMachine::Stage::Running;
-                return compareConfig(site, machine, answers, stop);
+                return compareConfig(cluster, machine, answers, stop);
             }));
     for (qsizetype i = 0; i < living.size(); ++i) {
         if (!compared.at(i)) {

@@ -22,8 +22,6 @@ struct Text
 
 constexpr int kLooksAtOnce = 16;
 
-using SitePointer = std::shared_ptr<Site>;
-
 /// A VM on a host that does not answer, and the machine that it is or seems to be.
 struct CutOffVm
 {
@@ -34,11 +32,10 @@ struct CutOffVm
     ObservedMachine seen {};
 };
 
-bool isCutOff(const Site &site, const ObservedVm &vm)
+bool isCutOff(const ObservedWorld &world, const ObservedVm &vm)
 {
-    const QList<ProxmoxHost> hosts = site.inventories.value(vm.host.provider).hosts;
-    const auto host = std::ranges::find(hosts, vm.host.host, &ProxmoxHost::name);
-    return host != hosts.cend() && !host->isOnline;
+    const auto host = world.hosts.constFind(vm.host);
+    return host != world.hosts.cend() && !host->isOnline;
 }
 
 /// Where a machine of a group is, or was before the castle did without it.
@@ -55,43 +52,38 @@ std::optional<IpAddress> drawnAddress(Castle castle, const Group &group, int ord
         : std::optional(machine->address());
 }
 
-/// By what it says of itself, else by its name, else, as Proxmox forgets the names on a host that
-/// was lost some minutes ago, by its VMID.
-std::optional<CutOffVm> identify(const Site &site, const ObservedVm &vm)
+/// By what it says of itself, else by its name.
+std::optional<CutOffVm> identify(const Cluster &cluster, const ObservedVm &vm)
 {
-    if (const auto claim = readOwnershipClaim(vm.description);
-        claim && claim->castle == site.castleId) {
-        const MachineId machine {claim->machine};
-        return CutOffVm {0, machine, claim->machineName, site.addressOf(machine)};
+    if (vm.claim && vm.claim->castle == cluster.castleId) {
+        const MachineId machine {vm.claim->machine};
+        return CutOffVm {0, machine, vm.claim->machineName, cluster.addressOf(machine)};
     }
-    if (!vm.tags.contains(ownershipTag(site.castleId))) {
+    if (!vm.tags.contains(ownershipTag(cluster.castleId))) {
         return std::nullopt;
     }
-    for (const Group &group : site.castle.groups) {
+    const QString name = vm.name.isEmpty() ? vm.likelyName : vm.name;
+    for (const Group &group : cluster.castle.groups) {
         const QString stem = group.key + u'-';
-        const int ordinal = vm.name.isEmpty() ? vm.vmid - group.vmids.first + 1
-            : vm.name.startsWith(stem)        ? vm.name.sliced(stem.size()).toInt()
-                                              : 0;
-        const QString name = stem + QString::number(ordinal);
-        const bool isIt = vm.name.isEmpty() ? group.vmids.contains(vm.vmid) : vm.name == name;
-        if (isIt && ordinal > 0) {
+        const int ordinal = name.startsWith(stem) ? name.sliced(stem.size()).toInt() : 0;
+        if (ordinal > 0 && name == stem + QString::number(ordinal)) {
             return CutOffVm {0,
-                machineId(site.castleId, group.id, ordinal),
+                machineId(cluster.castleId, group.id, ordinal),
                 name,
-                drawnAddress(site.castle, group, ordinal)};
+                drawnAddress(cluster.castle, group, ordinal)};
         }
     }
     return std::nullopt;
 }
 
-Async<CutOffVm> askMachine(SitePointer site, CutOffVm vm, std::stop_token stop)
+Async<CutOffVm> askMachine(ClusterPointer cluster, CutOffVm vm, std::stop_token stop)
 {
     if (!vm.address) {
         co_return vm;
     }
-    const MachineApiPointer talos = site->runningTalos(*vm.address);
+    const MachineApiPointer talos = cluster->runningTalos(*vm.address);
     const auto uuid = co_await talos->systemUuid(stop);
-    if (uuid && *uuid == vm.machine.uuid) {
+    if (uuid && *uuid == cluster->systemUuidOf(vm.machine)) {
         vm.seen.stage = ObservedMachine::Stage::Running;
         vm.seen.address = vm.address;
         if (const auto version = co_await talos->version(stop)) {
@@ -103,23 +95,23 @@ Async<CutOffVm> askMachine(SitePointer site, CutOffVm vm, std::stop_token stop)
 
 } // namespace
 
-QStringList machinesOnLostHosts(const Site &site)
+QStringList machinesOnLostHosts(const Cluster &cluster)
 {
     QStringList names;
-    for (const ObservedVm &vm : site.knownVms) {
-        if (const auto known = isCutOff(site, vm) ? identify(site, vm) : std::nullopt) {
+    for (const ObservedVm &vm : cluster.world.vms) {
+        if (const auto known = isCutOff(cluster.world, vm) ? identify(cluster, vm) : std::nullopt) {
             names.append(known->name);
         }
     }
     return names;
 }
 
-Async<void> observeCutOffHosts(SitePointer site, ObservedWorld *world, std::stop_token stop)
+Async<void> observeCutOffHosts(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
     QList<CutOffVm> vms;
-    for (qsizetype place = 0; site->access && place < world->vms.size(); ++place) {
+    for (qsizetype place = 0; cluster->hasAccess() && place < world->vms.size(); ++place) {
         const ObservedVm &vm = world->vms.at(place);
-        auto known = isCutOff(*site, vm) ? identify(*site, vm) : std::nullopt;
+        auto known = isCutOff(*world, vm) ? identify(*cluster, vm) : std::nullopt;
         if (known) {
             known->place = place;
             vms.append(*known);
@@ -128,10 +120,10 @@ Async<void> observeCutOffHosts(SitePointer site, ObservedWorld *world, std::stop
     if (vms.isEmpty()) {
         co_return {};
     }
-    CASTELLO_CO_TRY(members, etcdMemberNames(site, stop));
+    CASTELLO_CO_TRY(members, etcdMemberNames(cluster, stop));
     CASTELLO_CO_TRY(
-        asked, inLanes<CutOffVm, CutOffVm>(vms, kLooksAtOnce, [site, stop](const CutOffVm &vm) {
-            return askMachine(site, vm, stop);
+        asked, inLanes<CutOffVm, CutOffVm>(vms, kLooksAtOnce, [cluster, stop](const CutOffVm &vm) {
+            return askMachine(cluster, vm, stop);
         }));
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled, Text::tr("cancelled"));
@@ -141,11 +133,12 @@ Async<void> observeCutOffHosts(SitePointer site, ObservedWorld *world, std::stop
         const bool isMember = members.contains(answer->name);
         ObservedVm &vm = world->vms[answer->place];
         vm.isRunning = runs;
-        vm.name = runs ? answer->name : vm.name; // Proxmox may have forgotten it
+        vm.name = runs ? answer->name : vm.name; // which its provider may have forgotten
         if (runs && !vm.trouble.isEmpty()) {
-            vm.trouble = Text::tr("%1 runs, but its host %2 is cut off from Proxmox; see that the "
-                                  "host reaches the others again")
-                             .arg(answer->name, vm.host.host);
+            vm.trouble
+                = Text::tr("%1 runs, but its host %2 is cut off from the others; see that the "
+                           "host reaches the others again")
+                      .arg(answer->name, vm.host.host);
         }
         if (runs || isMember) {
             ObservedMachine &machine = world->machines[answer->machine];
@@ -156,7 +149,7 @@ Async<void> observeCutOffHosts(SitePointer site, ObservedWorld *world, std::stop
         }
     }
     if (world->isKubernetesReachable) { // what it says of those that were added
-        CASTELLO_CO_CHECK(observeKubernetes(site, world, stop));
+        CASTELLO_CO_CHECK(observeKubernetes(cluster, world, stop));
     }
     co_return {};
 }

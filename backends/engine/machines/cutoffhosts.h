@@ -2,22 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 
 #include <memory>
 #include <stop_token>
 
 namespace castello {
 
-/// Looks past Proxmox at VMs whose hosts do not answer it: what Talos says of their machines. One
+/// Looks past providers at VMs whose hosts do not answer: what Talos says of their machines. One
 /// that answers runs, and that is what a VM's `trouble` says then. Members of etcd among them are
 /// added to world->machines, so that nobody counts on a majority that is not there. To be called
 /// last; does nothing while all hosts answer. Errors: Cancelled.
 [[nodiscard]] Async<void> observeCutOffHosts(
-    std::shared_ptr<Site> site, ObservedWorld *world, std::stop_token stop);
+    ClusterPointer cluster, ObservedWorld *world, std::stop_token stop);
 
-/// Names of the castle's machines whose VMs are on hosts that do not answer Proxmox, as they were
+/// Names of the castle's machines whose VMs are on hosts that do not answer, as they were
 /// last seen there.
-[[nodiscard]] QStringList machinesOnLostHosts(const Site &site);
+[[nodiscard]] QStringList machinesOnLostHosts(const Cluster &cluster);
 
 } // namespace castello

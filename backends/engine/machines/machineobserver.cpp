@@ -15,8 +15,6 @@ namespace {
 /// Machines that are asked at a time: each answer costs us a TLS handshake.
 constexpr int kLooksAtOnce = 16;
 
-using SitePointer = std::shared_ptr<Site>;
-
 struct MachineFindings
 {
     MachineId id;
@@ -25,32 +23,33 @@ struct MachineFindings
 };
 
 /// What the castle does not ask for may be either.
-bool mayBeControlPlane(const Site &site, const MachineId &id)
+bool mayBeControlPlane(const Cluster &cluster, const MachineId &id)
 {
-    const Machine *machine = site.findMachine(id);
+    const Machine *machine = cluster.findMachine(id);
     return machine == nullptr || machine->role == MachineRole::ControlPlane;
 }
 
-Async<MachineFindings> observeMachine(SitePointer site, MachineId id, std::stop_token stop)
+Async<MachineFindings> observeMachine(ClusterPointer cluster, MachineId id, std::stop_token stop)
 {
     MachineFindings found {id, {}, {}};
-    if (!site->observedVms.value(id).isRunning) {
-        site->livingAddresses.remove(id);
+    if (!cluster->vms.value(id).isRunning) {
+        cluster->livingAddresses.remove(id);
         co_return found;
     }
-    CASTELLO_CO_TRY(machine, findLivingMachine(site, id, stop));
+    CASTELLO_CO_TRY(machine, findLivingMachine(cluster, id, stop));
     found.machine = machine;
     if (found.machine.stage != ObservedMachine::Stage::Running) {
         co_return found;
     }
-    const MachineApiPointer talos = site->runningTalos(*found.machine.address);
+    const MachineApiPointer talos = cluster->runningTalos(*found.machine.address);
+    CASTELLO_CO_CHECK(learnSystemUuid(cluster, id, stop));
     if (const auto version = co_await talos->version(stop)) {
         found.machine.talosVersion = version->tag;
     }
     const auto members = co_await talos->etcdMembers(stop);
     if (members) {
         found.etcdMembers = *members;
-    } else if (!mayBeControlPlane(*site, id)) {
+    } else if (!mayBeControlPlane(*cluster, id)) {
         co_return found;
     } else if (const auto hasData = co_await talos->hasEtcdData(stop)) {
         found.machine.hasEtcdData = *hasData;
@@ -60,13 +59,12 @@ Async<MachineFindings> observeMachine(SitePointer site, MachineId id, std::stop_
 
 } // namespace
 
-Async<void> observeMachines(
-    SitePointer site, const Ownership *ownership, ObservedWorld *world, std::stop_token stop)
+Async<void> observeMachines(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
     CASTELLO_CO_TRY(all,
-        inLanes<MachineFindings, MachineId>(ownership->ours.keys(),
+        inLanes<MachineFindings, MachineId>(cluster->vms.keys(),
             kLooksAtOnce,
-            [site, stop](const MachineId &id) { return observeMachine(site, id, stop); }));
+            [cluster, stop](const MachineId &id) { return observeMachine(cluster, id, stop); }));
     QStringList voters;
     for (const auto &found : all) {
         if (!found) {
@@ -84,17 +82,17 @@ Async<void> observeMachines(
     }
     world->isBootstrapped = !voters.isEmpty();
     for (auto it = world->machines.begin(); it != world->machines.end(); ++it) {
-        const auto claim = readOwnershipClaim(ownership->ours.value(it.key()).description);
+        const auto claim = cluster->vms.value(it.key()).claim;
         it->isEtcdMember = claim && voters.contains(claim->machineName);
     }
     co_return {};
 }
 
-Async<QStringList> etcdMemberNames(SitePointer site, std::stop_token stop)
+Async<QStringList> etcdMemberNames(ClusterPointer cluster, std::stop_token stop)
 {
     QStringList names;
-    for (const Machine &machine : site->controlPlanes()) {
-        const auto members = co_await site->runningTalos(machine)->etcdMembers(stop);
+    for (const Machine &machine : cluster->controlPlanes()) {
+        const auto members = co_await cluster->runningTalos(machine)->etcdMembers(stop);
         if (!members && members.error().code == ErrorCode::Cancelled) {
             co_return std::unexpected(members.error());
         }
@@ -106,9 +104,9 @@ Async<QStringList> etcdMemberNames(SitePointer site, std::stop_token stop)
     co_return names;
 }
 
-Async<void> observeKubernetes(SitePointer site, ObservedWorld *world, std::stop_token stop)
+Async<void> observeKubernetes(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return {}; // the castle says no endpoint any more; whoever deploys is told so before
     }
@@ -122,8 +120,9 @@ Async<void> observeKubernetes(SitePointer site, ObservedWorld *world, std::stop_
     world->isKubernetesReachable = true;
     QList<MachineId> ready;
     for (const KubernetesNode &found : *machines) {
-        world->kubernetesNodes.insert(found.name, found.systemUuid);
-        const auto it = world->machines.find(MachineId {found.systemUuid});
+        const MachineId machine = cluster->machineOf(found);
+        world->kubernetesNodes.insert(found.name, machine.uuid);
+        const auto it = world->machines.find(machine);
         if (it == world->machines.end()) {
             continue;
         }
@@ -135,8 +134,8 @@ Async<void> observeKubernetes(SitePointer site, ObservedWorld *world, std::stop_
         }
     }
     CASTELLO_CO_TRY(missing,
-        inLanes<QString, MachineId>(ready, kLooksAtOnce, [site, stop](const MachineId &id) {
-            return missingOnMachine(site, id, stop);
+        inLanes<QString, MachineId>(ready, kLooksAtOnce, [cluster, stop](const MachineId &id) {
+            return missingOnMachine(cluster, id, stop);
         }));
     for (qsizetype i = 0; i < ready.size(); ++i) {
         world->machines[ready.at(i)].isReady = missing[i] && missing[i]->isEmpty();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/machines/machinereadiness.h"
 
+#include "backends/engine/site.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/volumedocuments.h"
 #include "model/plan/diagnosis.h"
@@ -23,22 +24,22 @@ struct Text
 
 } // namespace
 
-Async<QString> missingOnMachine(std::shared_ptr<Site> site, MachineId id, std::stop_token stop)
+Async<QString> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_token stop)
 {
-    const Machine *machine = site->findMachine(id);
+    const Machine *machine = cluster->findMachine(id);
     if (!machine) {
         co_return QString();
     }
-    const MachineApiPointer talos = site->runningTalos(*machine);
+    const MachineApiPointer talos = cluster->runningTalos(*machine);
     CASTELLO_CO_TRY(seen, talos->stage(stop));
     if (!seen.isReady) {
         co_return withTalosWords(
             Text::tr("all services of the machine to run"), seen.unmetConditions);
     }
-    if (machine->dataDisks.isEmpty() || !site->castle.components.longhorn) {
+    if (machine->dataDisks.isEmpty() || !cluster->castle.components.longhorn) {
         co_return QString();
     }
-    const QList<VolumeSettings> volumes = talosSettings(site->castle, *machine).volumes;
+    const QList<VolumeSettings> volumes = talosSettings(cluster->castle, *machine).volumes;
     CASTELLO_CO_TRY(hasIscsi, talos->isServiceHealthy(kIscsiService, stop));
     if (!hasIscsi) {
         co_return withTalosWords(Text::tr("the iSCSI service to run"), {kIscsiService});
@@ -47,7 +48,7 @@ Async<QString> missingOnMachine(std::shared_ptr<Site> site, MachineId id, std::s
         if (volume.slot == 0) {
             continue; // a folder, for which there is nothing to wait
         }
-        const QString name = volumeStatusId(volume, *site->contract);
+        const QString name = volumeStatusId(volume, *cluster->site->contract);
         CASTELLO_CO_TRY(isReady, talos->isVolumeReady(name, stop));
         if (!isReady) {
             co_return withTalosWords(

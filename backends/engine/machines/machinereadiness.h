@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 
 #include <stop_token>
 
@@ -13,6 +13,6 @@ namespace castello {
 /// of a machine that was just switched off, and of a control plane before its own API server runs;
 /// and Longhorn needs its service and its volumes. Errors: as MachineApi.
 [[nodiscard]] Async<QString> missingOnMachine(
-    std::shared_ptr<Site> site, MachineId machine, std::stop_token stop);
+    ClusterPointer cluster, MachineId machine, std::stop_token stop);
 
 } // namespace castello

@@ -3,6 +3,8 @@
 #include "backends/engine/preflight/addresscheck.h"
 
 #include "backends/async/lanes.h"
+#include "backends/engine/observer.h"
+#include "backends/engine/site.h"
 #include "backends/http/tcpprobe.h"
 
 #include <QCoreApplication>
@@ -44,25 +46,26 @@ struct Knock
 };
 
 /// Where machines of ours live: whoever comes there waits until they have left, says the plan.
-QList<IpAddress> ownAddresses(const Site &site)
+QList<IpAddress> ownAddresses(const Cluster &cluster)
 {
-    QList<IpAddress> own = site.livingAddresses.values();
-    for (const ObservedVm &vm : site.observedVms) {
-        if (const auto address = addressInIpConfig(vm.ipConfig)) {
-            own.append(*address);
+    QList<IpAddress> own = cluster.livingAddresses.values();
+    for (const ObservedVm &vm : cluster.vms) {
+        if (vm.address) {
+            own.append(*vm.address);
         }
     }
     return own;
 }
 
-QList<PlannedAddress> plannedAddresses(const Site &site, const Plan &plan)
+QList<PlannedAddress> plannedAddresses(const Cluster &cluster, const Plan &plan)
 {
-    const QList<IpAddress> own = ownAddresses(site);
+    const QList<IpAddress> own = ownAddresses(cluster);
     QList<PlannedAddress> planned;
     for (const Step &step : plan.steps) {
         const Machine *machine
-            = step.kind == StepKind::CreateVm ? site.findMachine(*step.machine) : nullptr;
-        if (machine != nullptr && !own.contains(machine->address())) {
+            = step.kind == StepKind::CreateVm ? cluster.findMachine(*step.machine) : nullptr;
+        if (machine != nullptr && !machine->interfaces.isEmpty()
+            && !own.contains(machine->address())) {
             const QString subject = u"groups.%1.addresses"_s.arg(machine->groupKey);
             planned.append({machine->address(), subject, machine->name});
         }
@@ -70,10 +73,13 @@ QList<PlannedAddress> plannedAddresses(const Site &site, const Plan &plan)
     if (!std::ranges::contains(plan.steps, StepKind::Bootstrap, &Step::kind)) {
         return planned; // the cluster lives, and these are its own
     }
-    if (const auto vip = site.castle.cluster.endpoint.vip) {
+    if (hasAssignedAddresses(cluster.castle)) {
+        return planned; // its network is not the one that this computer is on
+    }
+    if (const auto vip = cluster.castle.cluster.endpoint.vip) {
         planned.append({*vip, u"cluster.endpoint.vip"_s, Text::tr("the control planes together")});
     }
-    if (const auto metallb = site.castle.components.metallb) {
+    if (const auto metallb = cluster.castle.components.metallb) {
         const quint64 count = std::min(metallb->pool.size(), kLoadBalancersAtMost);
         for (quint64 i = 0; i < count; ++i) {
             planned.append({*metallb->pool.at(i),
@@ -105,9 +111,9 @@ Diagnostic occupied(const PlannedAddress &planned, quint16 port, TcpPresence pre
 
 } // namespace
 
-Async<QList<Diagnostic>> checkAddresses(std::shared_ptr<Site> site, Plan plan, std::stop_token stop)
+Async<QList<Diagnostic>> checkAddresses(ClusterPointer cluster, Plan plan, std::stop_token stop)
 {
-    const QList<PlannedAddress> planned = plannedAddresses(*site, plan);
+    const QList<PlannedAddress> planned = plannedAddresses(*cluster, plan);
     QList<Knock> knocks;
     for (qsizetype target = 0; target < planned.size(); ++target) {
         for (const quint16 port : kPorts) {
@@ -115,9 +121,9 @@ Async<QList<Diagnostic>> checkAddresses(std::shared_ptr<Site> site, Plan plan, s
         }
     }
     CASTELLO_CO_TRY(answers,
-        inLanes<TcpPresence, Knock>(knocks, kKnocksAtOnce, [planned, site, stop](Knock knock) {
+        inLanes<TcpPresence, Knock>(knocks, kKnocksAtOnce, [planned, cluster, stop](Knock knock) {
             const QString host = planned.at(knock.target).address.toString();
-            return probeTcp({host, knock.port}, site->addresses, kPatience, stop);
+            return probeTcp({host, knock.port}, cluster->site->addresses, kPatience, stop);
         }));
     QMap<qsizetype, Diagnostic> findings; // the worst of each address
     for (qsizetype i = 0; i < knocks.size(); ++i) {

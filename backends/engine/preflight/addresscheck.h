@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "model/base/diagnostic.h"
 #include "model/plan/plan.h"
 
@@ -16,6 +16,6 @@ namespace castello {
 /// computer stands: a machine that answers nobody is not found. Errors: Cancelled, those of the
 /// site's address map.
 [[nodiscard]] Async<QList<Diagnostic>> checkAddresses(
-    std::shared_ptr<Site> site, Plan plan, std::stop_token stop);
+    ClusterPointer cluster, Plan plan, std::stop_token stop);
 
 } // namespace castello

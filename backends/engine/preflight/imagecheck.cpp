@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/preflight/imagecheck.h"
 
+#include "backends/engine/site.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -24,7 +26,7 @@ Diagnostic finding(const QString &summary, const QString &remedy)
 
 } // namespace
 
-Async<QList<Diagnostic>> checkImage(std::shared_ptr<Site> site, Plan plan, std::stop_token stop)
+Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token stop)
 {
     QList<Diagnostic> findings;
     if (!std::ranges::contains(plan.steps, StepKind::EnsureImage, &Step::kind)) {

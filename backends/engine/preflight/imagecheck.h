@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/sitepointer.h"
 #include "model/base/diagnostic.h"
 #include "model/plan/plan.h"
 
@@ -13,6 +13,6 @@ namespace castello {
 /// Whether the Image Factory can be reached and builds the castle's version of Talos, when the plan
 /// fetches an image. Errors: Cancelled.
 [[nodiscard]] Async<QList<Diagnostic>> checkImage(
-    std::shared_ptr<Site> site, Plan plan, std::stop_token stop);
+    SitePointer site, Plan plan, std::stop_token stop);
 
 } // namespace castello

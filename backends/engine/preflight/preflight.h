@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
-#include "backends/providers/proxmox/templates.h"
+#include "backends/engine/cluster.h"
 #include "model/base/diagnostic.h"
 #include "model/plan/plan.h"
 
@@ -14,51 +13,11 @@
 
 namespace castello {
 
-/// What one provider told about itself; what it would not tell is left out.
-struct ProviderView
-{
-    QString token; ///< USER@REALM!ID
-    ProxmoxRelease release;
-    std::chrono::seconds clockAhead {0}; ///< the server's clock before ours
-    ProxmoxPermissions permissions;
-    QList<ProxmoxHost> hosts;
-    QMap<QString, Error> troubles; ///< hosts that could not be asked
-    QMap<QString, QList<ProxmoxStorage>> storages; ///< by host
-    QMap<QString, QStringList> bridges; ///< by host; vnets, too
-    QMap<QString, QList<IpAddress>> addresses; ///< by host
-    QMap<QString, QString> vnets; ///< name → zone, of those that the token may audit
-    QMap<QString, QStringList> processorFlags; ///< by host
-    QList<SeenTemplate> templates; ///< that the castle can mean; of a provider that names one
-    bool hasPool = true;
-
-    /// What the release can do; of one that Castello cannot use, what the newest can.
-    [[nodiscard]] ProxmoxCapabilities capabilities() const
-    {
-        return ProxmoxCapabilities::of(release).value_or(ProxmoxCapabilities());
-    }
-};
-
-/// Whether a provider can take these machines: release, clock, rights, pool, hosts and what they
-/// have to spare, storages and their content, bridges, templates. Pure; errors stand in the way,
-/// warnings do not. `machines` are those that are to be created at this provider.
-[[nodiscard]] QList<Diagnostic> judgeProvider(const Castle &castle,
-    const QString &provider,
-    const QList<Machine> &machines,
-    const ProviderView &view);
-
-/// The same for one that no machine lives on yet, as it is to be written into the castle: whether
-/// these hosts could take machines.
-[[nodiscard]] QList<Diagnostic> judgeProvider(const QString &key,
-    const Provider &provider,
-    const QStringList &hosts,
-    const ProviderView &view);
-
-/// Asks every provider at which the plan creates machines, all at once: four requests each and
-/// three for every host that is used. Hosts and templates are judged as they were last observed.
-/// Knocks at every address that the plan will take; asks the Image Factory for the version when an
-/// image has to be fetched, and the key store for the operator's identity. Changes nothing. Errors:
-/// those of the providers and of the key store.
+/// Asks every provider at which the plan creates machines, all at once. Knocks at every address
+/// that the plan will take; asks the Image Factory for the version when an image has to be fetched,
+/// and the key store for the operator's identity. Changes nothing. Errors: those of the providers
+/// and of the key store.
 [[nodiscard]] Async<QList<Diagnostic>> preflight(
-    std::shared_ptr<Site> site, Plan plan, std::stop_token stop);
+    ClusterPointer cluster, Plan plan, std::stop_token stop);
 
 } // namespace castello

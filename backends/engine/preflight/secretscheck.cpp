@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/preflight/secretscheck.h"
 
+#include "backends/engine/site.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "model/document/castledocument.h"
-#include "model/edit/importing.h"
+#include "model/edit/operators.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -45,31 +46,32 @@ QString sharerOfSecrets(const Site &site)
 }
 
 /// Who opens one of the clusters would open the other. One that stands already cannot change that.
-void checkThatNobodySharesThem(const Site &site, QList<Diagnostic> *findings)
+void checkThatNobodySharesThem(const Cluster &cluster, QList<Diagnostic> *findings)
 {
-    const QString other = sharerOfSecrets(site);
+    const QString other = sharerOfSecrets(*cluster.site);
     if (other.isEmpty()) {
         return;
     }
-    findings->append({site.observedVms.isEmpty() ? Severity::Error : Severity::Warning,
+    findings->append({cluster.vms.isEmpty() ? Severity::Error : Severity::Warning,
         u"preflight-secrets"_s,
         u"secrets.bundle"_s,
         {},
         Text::tr("%1 in the same folder has its secrets in the same file, %2")
-            .arg(other, site.castle.secrets.bundle),
+            .arg(other, cluster.castle.secrets.bundle),
         Text::tr("give each castle a folder of its own, or another secrets.bundle"),
         {}});
 }
 
 } // namespace
 
-Async<QList<Diagnostic>> checkSecrets(std::shared_ptr<Site> site, Plan plan, std::stop_token)
+Async<QList<Diagnostic>> checkSecrets(ClusterPointer cluster, Plan plan, std::stop_token)
 {
+    const SitePointer site = cluster->site;
     QList<Diagnostic> findings;
     if (site->isLab || plan.isEmpty()) {
         co_return findings;
     }
-    checkThatNobodySharesThem(*site, &findings);
+    checkThatNobodySharesThem(*cluster, &findings);
     CASTELLO_CO_TRY(identities, readOperatorIdentities(site->keys));
     if (identities.isEmpty()) {
         findings.append(finding(
@@ -86,7 +88,7 @@ Async<QList<Diagnostic>> checkSecrets(std::shared_ptr<Site> site, Plan plan, std
               return operators.contains(identity.recipient().toString());
           });
     // With the secrets at hand another of the operators has let us in.
-    if (operators.isEmpty() || (!isOperator && !site->access)) {
+    if (operators.isEmpty() || (!isOperator && !site->hasAccess())) {
         const QString recipient = identities.first().recipient().toString();
         findings.append(finding(operators.isEmpty()
                 ? Text::tr("the castle names no operator who may read its secrets")

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "model/base/diagnostic.h"
 #include "model/plan/plan.h"
 
@@ -14,6 +14,6 @@ namespace castello {
 /// Whether the secrets of the castle can be encrypted to somebody, and opened here again. A
 /// rehearsal needs nothing. Errors: of the key store.
 [[nodiscard]] Async<QList<Diagnostic>> checkSecrets(
-    std::shared_ptr<Site> site, Plan plan, std::stop_token stop);
+    ClusterPointer cluster, Plan plan, std::stop_token stop);
 
 } // namespace castello

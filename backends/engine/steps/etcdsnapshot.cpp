@@ -4,7 +4,6 @@
 #include "backends/engine/steps/steps.h"
 
 #include <QCoreApplication>
-#include <QDir>
 #include <QLocale>
 
 namespace castello::steps {
@@ -18,19 +17,19 @@ struct Text
 
 } // namespace
 
-Async<QString> snapshotEtcd(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> snapshotEtcd(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
     // Of a run only the last one is kept: a step that is done again adds nothing.
-    const QDateTime run = site->lease ? site->lease->lease.since : site->now();
+    const QDateTime run = cluster->lease ? cluster->lease->lease.since : cluster->now();
     const auto report = [context](const QString &machine, qint64 bytes) {
         if (bytes == 0) {
             context->report(Text::tr("etcd to come from %1").arg(machine));
         }
     };
-    CASTELLO_CO_TRY(kept, backUpEtcd(site, run, report, stop));
+    CASTELLO_CO_TRY(kept, backUpEtcd(cluster, run, report, stop));
     co_return Text::tr("etcd is kept in %1, %2", "file, size")
-        .arg(QDir(site->filesFolder).relativeFilePath(kept.backup.path),
-            QLocale().formattedDataSize(kept.backup.bytes));
+        .arg(
+            shownPath(*cluster->site, kept.backup), QLocale().formattedDataSize(kept.backup.bytes));
 }
 
 } // namespace castello::steps

@@ -4,7 +4,6 @@
 #include "backends/engine/etcd/recoverystate.h"
 #include "backends/engine/machines/machineobserver.h"
 #include "backends/engine/steps/steps.h"
-#include "backends/providers/proxmox/steps/facts.h"
 #include "model/plan/etcdmembers.h"
 
 #include <QCoreApplication>
@@ -36,17 +35,17 @@ struct EtcdKnowledge
     QString holder; ///< one that has data, though no majority of members answers; empty = none
 };
 
-bool mayHaveData(const Site &site, const Machine &machine)
+bool mayHaveData(const Cluster &cluster, const Machine &machine)
 {
-    const auto claim = readOwnershipClaim(site.observedVms.value(machine.id).description);
+    const auto claim = cluster.vms.value(machine.id).claim;
     return claim && !claim->configDigest.isEmpty();
 }
 
-Async<EtcdKnowledge> askAboutEtcd(SitePointer site, std::stop_token stop)
+Async<EtcdKnowledge> askAboutEtcd(ClusterPointer cluster, std::stop_token stop)
 {
     EtcdKnowledge knowledge;
-    for (const Machine &machine : site->controlPlanes()) {
-        const MachineApiPointer talos = site->runningTalos(machine);
+    for (const Machine &machine : cluster->controlPlanes()) {
+        const MachineApiPointer talos = cluster->runningTalos(machine);
         const auto members = co_await talos->etcdMembers(stop);
         if (members && !members->isEmpty()) {
             knowledge.hasMembers = true;
@@ -55,7 +54,7 @@ Async<EtcdKnowledge> askAboutEtcd(SitePointer site, std::stop_token stop)
         if (!members && members.error().code == ErrorCode::Cancelled) {
             co_return std::unexpected(members.error());
         }
-        if (!members && mayHaveData(*site, machine)) {
+        if (!members && mayHaveData(*cluster, machine)) {
             const auto hasData = co_await talos->hasEtcdData(stop);
             if (!hasData || !*hasData) {
                 knowledge.silent = machine.name;
@@ -69,29 +68,29 @@ Async<EtcdKnowledge> askAboutEtcd(SitePointer site, std::stop_token stop)
 
 /// A snapshot that was taken while machines lived that still do, though no control plane has data
 /// any more: their cluster can come back. Those of earlier lives are older than every machine.
-std::optional<QDateTime> lostClusterSince(const Site &site)
+std::optional<QDateTime> lostClusterSince(const Cluster &cluster)
 {
     std::optional<QDateTime> oldest;
-    for (const ObservedVm &vm : site.observedVms) {
-        const auto claim = readOwnershipClaim(vm.description);
+    for (const ObservedVm &vm : cluster.vms) {
+        const auto claim = vm.claim;
         if (claim && claim->hasConfig() && claim->bornAt) {
             oldest = oldest ? std::min(*oldest, *claim->bornAt) : *claim->bornAt;
         }
     }
-    const QList<EtcdBackup> backups = oldest ? etcdBackups(site) : QList<EtcdBackup>();
+    const QList<EtcdBackup> backups = oldest ? etcdBackups(*cluster.site) : QList<EtcdBackup>();
     return !backups.isEmpty() && backups.first().takenAt > *oldest
         ? std::optional(backups.first().takenAt)
         : std::nullopt;
 }
 
 /// Whether another control plane lists it; true also where none answers.
-Async<bool> isKnownToOthers(SitePointer site, QString name, std::stop_token stop)
+Async<bool> isKnownToOthers(ClusterPointer cluster, QString name, std::stop_token stop)
 {
-    for (const Machine &machine : site->controlPlanes()) {
+    for (const Machine &machine : cluster->controlPlanes()) {
         if (machine.name == name) {
             continue;
         }
-        const auto members = co_await site->runningTalos(machine)->etcdMembers(stop);
+        const auto members = co_await cluster->runningTalos(machine)->etcdMembers(stop);
         if (!members && members.error().code == ErrorCode::Cancelled) {
             co_return std::unexpected(members.error());
         }
@@ -111,43 +110,45 @@ Async<bool> isReadyForBootstrap(MachineApiPointer talos, std::stop_token stop)
 
 } // namespace
 
-Async<QString> bootstrap(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> bootstrap(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto address = addressOf(*site, step);
+    const auto address = addressOf(*cluster, step);
     if (!address) {
         co_return std::unexpected(address.error());
     }
-    const MachineApiPointer talos = site->runningTalos(*address);
+    const MachineApiPointer talos = cluster->runningTalos(*address);
     // By this run or an earlier one. etcd is then given time to show its members: another call
     // would stop it while it starts.
     auto called
-        = context->recorded(kBootstrapFact) ? std::optional(site->clock->now()) : std::nullopt;
-    const auto begun = site->clock->now();
+        = context->recorded(kBootstrapFact) ? std::optional(cluster->clock->now()) : std::nullopt;
+    const auto begun = cluster->clock->now();
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(etcd, askAboutEtcd(site, stop));
+        CASTELLO_CO_TRY(etcd, askAboutEtcd(cluster, stop));
         if (etcd.hasMembers) {
             co_return Text::tr("etcd had been bootstrapped");
         }
-        if (readRecoveryState(*site)) { // what it wiped is kept here, and looks like a new machine
+        if (readRecoveryState(
+                *cluster->site)) { // what it wiped is kept here, and looks like a new machine
             co_return failure(ErrorCode::Conflict,
                 Text::tr("a recovery of etcd was begun and is not finished; run “castello recover "
                          "FILE” again, then deploy"));
         }
         if (!etcd.holder.isEmpty()) {
-            if (site->clock->now() - begun >= kMajorityPatience) {
+            if (cluster->clock->now() - begun >= kMajorityPatience) {
                 co_return failure(ErrorCode::Conflict, lostMajorityText(etcd.holder));
             }
             context->report(
                 Text::tr("a majority of etcd's members; %1 has its data").arg(etcd.holder));
-            CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+            CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
             continue;
         }
         if (!etcd.silent.isEmpty()) {
             context->report(Text::tr("%1 to say whether it has etcd data").arg(etcd.silent));
-            CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+            CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
             continue;
         }
-        if (const auto kept = lostClusterSince(*site); kept && !called) {
+        if (const auto kept = lostClusterSince(*cluster); kept && !called) {
             co_return failure(ErrorCode::Conflict,
                 Text::tr(
                     "every control plane is lost, and there is a snapshot of this cluster's etcd "
@@ -155,19 +156,19 @@ Async<QString> bootstrap(SitePointer site, Step step, StepContext *context, std:
                     "cluster, destroy the castle and deploy it again")
                     .arg(QLocale().toString(kept->toLocalTime(), QLocale::ShortFormat)));
         }
-        CASTELLO_CO_CHECK(reportWait(site,
+        CASTELLO_CO_CHECK(reportWait(cluster,
             step,
             context,
             Text::tr("time to be synced and the container runtime to be healthy"),
             attempt,
             stop));
         const auto isReady = co_await isReadyForBootstrap(talos, stop);
-        const bool mayCall = !called || site->clock->now() - *called >= kBetweenBootstraps;
+        const bool mayCall = !called || cluster->clock->now() - *called >= kBetweenBootstraps;
         if (isReady && *isReady && mayCall) {
             if (const auto recorded = context->record(kBootstrapFact, step.subject); !recorded) {
                 co_return std::unexpected(recorded.error());
             }
-            called = site->clock->now();
+            called = cluster->clock->now();
             const auto outcome = co_await talos->bootstrap(stop);
             if (outcome) {
                 co_return *outcome == BootstrapOutcome::Started
@@ -180,22 +181,22 @@ Async<QString> bootstrap(SitePointer site, Step step, StepContext *context, std:
         } else if (!isReady && !mayPass(isReady.error())) {
             co_return std::unexpected(isReady.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 Async<QString> awaitEtcdMember(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto address = addressOf(*site, step);
+    const auto address = addressOf(*cluster, step);
     if (!address) {
         co_return std::unexpected(address.error());
     }
     const QString condition = Text::tr("etcd to have %1 as a voting member").arg(step.subject);
-    const auto begun = site->clock->now();
+    const auto begun = cluster->clock->now();
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_CHECK(reportWait(site, step, context, condition, attempt, stop));
-        const MachineApiPointer talos = site->runningTalos(*address);
+        CASTELLO_CO_CHECK(reportWait(cluster, step, context, condition, attempt, stop));
+        const MachineApiPointer talos = cluster->runningTalos(*address);
         const auto members = co_await talos->etcdMembers(stop);
         if (members) {
             const auto own = std::ranges::find(*members, step.subject, &EtcdMember::hostname);
@@ -206,8 +207,8 @@ Async<QString> awaitEtcdMember(
             }
         } else if (!mayPass(members.error())) {
             co_return std::unexpected(members.error());
-        } else if (site->clock->now() - begun >= kMajorityPatience) {
-            CASTELLO_CO_TRY(isMember, isKnownToOthers(site, step.subject, stop));
+        } else if (cluster->clock->now() - begun >= kMajorityPatience) {
+            CASTELLO_CO_TRY(isMember, isKnownToOthers(cluster, step.subject, stop));
             const auto hasData = co_await talos->hasEtcdData(stop);
             if (!isMember && hasData && hasData->value_or(false)) {
                 co_return failure(ErrorCode::Conflict,
@@ -218,23 +219,23 @@ Async<QString> awaitEtcdMember(
                         .arg(step.subject));
             }
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 Async<void> awaitEtcdElsewhere(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const Machine *machine = site->findMachine(*step.machine);
-    if (!site->access || machine == nullptr || machine->role != MachineRole::ControlPlane) {
+    const Machine *machine = cluster->findMachine(*step.machine);
+    if (!cluster->hasAccess() || machine == nullptr || machine->role != MachineRole::ControlPlane) {
         co_return {};
     }
-    CASTELLO_CO_TRY(members, etcdMemberNames(site, stop));
-    for (const Machine &other : site->controlPlanes()) {
+    CASTELLO_CO_TRY(members, etcdMemberNames(cluster, stop));
+    for (const Machine &other : cluster->controlPlanes()) {
         const bool isAwaited = other.id != machine->id && members.contains(other.name);
         for (int attempt = 0; isAwaited; ++attempt) {
             const auto isHealthy
-                = co_await site->runningTalos(other)->isServiceHealthy(u"etcd"_s, stop);
+                = co_await cluster->runningTalos(other)->isServiceHealthy(u"etcd"_s, stop);
             if (isHealthy && *isHealthy) {
                 break;
             }
@@ -242,29 +243,30 @@ Async<void> awaitEtcdElsewhere(
                 co_return std::unexpected(isHealthy.error());
             }
             context->report(Text::tr("etcd to be well on %1").arg(other.name));
-            CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+            CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
         }
     }
     co_return {};
 }
 
-Async<QString> leaveEtcd(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> leaveEtcd(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
     context->report(Text::tr("%1 to leave etcd").arg(step.subject));
     // Of a machine that is gone only the member is left; one that was away while etcd was recovered
     // is no member any more, and would ask those that it remembers.
-    const auto address = addressOf(*site, step);
-    CASTELLO_CO_TRY(isMember, isKnownToOthers(site, step.subject, stop));
+    const auto address = addressOf(*cluster, step);
+    CASTELLO_CO_TRY(isMember, isKnownToOthers(cluster, step.subject, stop));
     if (address && isMember) {
-        const MachineApiPointer talos = site->runningTalos(*address);
+        const MachineApiPointer talos = cluster->runningTalos(*address);
         const auto left = co_await talos->etcdForfeitLeadership(stop);
         if (left) {
             CASTELLO_CO_CHECK(talos->etcdLeave(stop));
         }
     }
     // Whatever it answered: the remaining members are asked, and a dead one is taken out by them.
-    for (const Machine &machine : site->controlPlanes()) {
-        const MachineApiPointer other = site->runningTalos(machine);
+    for (const Machine &machine : cluster->controlPlanes()) {
+        const MachineApiPointer other = cluster->runningTalos(machine);
         const auto members = co_await other->etcdMembers(stop);
         if (!members || machine.name == step.subject) {
             continue;

@@ -116,7 +116,7 @@ Async<std::optional<Error>> restingDependency(
 
 } // namespace
 
-Async<void> applyPatiently(SitePointer site,
+Async<void> applyPatiently(ClusterPointer cluster,
     KubernetesObjects objects,
     QJsonObject object,
     QString manager,
@@ -130,11 +130,11 @@ Async<void> applyPatiently(SitePointer site,
         if (!mayPassInKubernetes(applied.error())) {
             co_return std::unexpected(applied.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
-Async<QJsonObject> awaitObject(SitePointer site,
+Async<QJsonObject> awaitObject(ClusterPointer cluster,
     KubernetesObjects objects,
     KubernetesRef which,
     std::function<bool(const QJsonObject &)> satisfies,
@@ -153,14 +153,14 @@ Async<QJsonObject> awaitObject(SitePointer site,
             }
             say(object);
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 Async<QString> requestLook(
-    SitePointer site, KubernetesObjects objects, KubernetesRef which, std::stop_token stop)
+    ClusterPointer cluster, KubernetesObjects objects, KubernetesRef which, std::stop_token stop)
 {
-    const auto time = std::chrono::floor<std::chrono::milliseconds>(site->clock->now());
+    const auto time = std::chrono::floor<std::chrono::milliseconds>(cluster->clock->now());
     const QString now
         = QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), QTimeZone::UTC)
               .toString(Qt::ISODateWithMs); // no two requests are the same
@@ -170,7 +170,7 @@ Async<QString> requestLook(
             QJsonObject {{u"name"_s, which.name},
                 {u"namespace"_s, which.space},
                 {u"annotations"_s, QJsonObject {{u"reconcile.fluxcd.io/requestedAt"_s, now}}}}}};
-    CASTELLO_CO_CHECK(applyPatiently(site, objects, request, kRequests, stop));
+    CASTELLO_CO_CHECK(applyPatiently(cluster, objects, request, kRequests, stop));
     co_return now;
 }
 
@@ -179,15 +179,15 @@ bool hasLooked(const QJsonObject &object, const QString &asked)
     return object["status"_L1]["lastHandledReconcileAt"_L1].toString() == asked;
 }
 
-Async<void> refreshSource(SitePointer site,
+Async<void> refreshSource(ClusterPointer cluster,
     KubernetesObjects objects,
     QByteArray deployKey,
     Say say,
     std::stop_token stop)
 {
-    CASTELLO_CO_TRY(asked, requestLook(site, objects, fluxSource(), stop));
+    CASTELLO_CO_TRY(asked, requestLook(cluster, objects, fluxSource(), stop));
     std::optional<Error> failed;
-    const bool hasKey = site->castle.gitops.workloads->remote.startsWith("ssh://"_L1);
+    const bool hasKey = cluster->castle.gitops.workloads->remote.startsWith("ssh://"_L1);
     const auto satisfies = [asked, &failed, hasKey](const QJsonObject &object) {
         failed = closedDoor(object, asked, hasKey);
         return failed
@@ -195,9 +195,9 @@ Async<void> refreshSource(SitePointer site,
                 && !revisionOf(object).isEmpty());
     };
     const auto tell
-        = [say, deployKey, writes = followsImages(site->castle)](
+        = [say, deployKey, writes = followsImages(cluster->castle)](
               const QJsonObject &object) { say(waitForSource(object, deployKey, writes)); };
-    CASTELLO_CO_CHECK(awaitObject(site, objects, fluxSource(), satisfies, tell, stop));
+    CASTELLO_CO_CHECK(awaitObject(cluster, objects, fluxSource(), satisfies, tell, stop));
     if (failed) {
         co_return std::unexpected(*failed);
     }
@@ -205,7 +205,7 @@ Async<void> refreshSource(SitePointer site,
 }
 
 Async<QString> awaitPart(
-    SitePointer site, KubernetesObjects objects, QString name, Say say, std::stop_token stop)
+    ClusterPointer cluster, KubernetesObjects objects, QString name, Say say, std::stop_token stop)
 {
     for (int attempt = 0;; ++attempt) {
         const auto source = co_await objects.read(fluxSource(), stop);
@@ -233,7 +233,7 @@ Async<QString> awaitPart(
             const QString words = conditionMessage(**part, u"Ready"_s);
             say(words.isEmpty() ? Text::tr("Flux to begin with it") : words);
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 

@@ -25,7 +25,7 @@ inline constexpr QLatin1StringView kKeeps {"castello-keeps"};
 
 /// Applies the object, again while the API moves to another control plane or does not know its kind
 /// yet. Errors: those that do not pass.
-[[nodiscard]] Async<void> applyPatiently(SitePointer site,
+[[nodiscard]] Async<void> applyPatiently(ClusterPointer cluster,
     KubernetesObjects objects,
     QJsonObject object,
     QString manager,
@@ -33,7 +33,7 @@ inline constexpr QLatin1StringView kKeeps {"castello-keeps"};
 
 /// The object once it satisfies; `say` tells what is waited for, given the object that is there.
 /// One that is not there is empty.
-[[nodiscard]] Async<QJsonObject> awaitObject(SitePointer site,
+[[nodiscard]] Async<QJsonObject> awaitObject(ClusterPointer cluster,
     KubernetesObjects objects,
     KubernetesRef which,
     std::function<bool(const QJsonObject &)> satisfies,
@@ -42,13 +42,13 @@ inline constexpr QLatin1StringView kKeeps {"castello-keeps"};
 
 /// Asks for a look at once. Returns the time of the request, by which the answer is known.
 [[nodiscard]] Async<QString> requestLook(
-    SitePointer site, KubernetesObjects objects, KubernetesRef which, std::stop_token stop);
+    ClusterPointer cluster, KubernetesObjects objects, KubernetesRef which, std::stop_token stop);
 /// Whether Flux has looked at the object since it was asked to at this time.
 [[nodiscard]] bool hasLooked(const QJsonObject &object, const QString &asked);
 
 /// Has Flux read the repository now, and waits until it has. `deployKey`: what the repository's
 /// server must know for that; may be empty. Errors: what waiting does not cure.
-[[nodiscard]] Async<void> refreshSource(SitePointer site,
+[[nodiscard]] Async<void> refreshSource(ClusterPointer cluster,
     KubernetesObjects objects,
     QByteArray deployKey,
     Say say,
@@ -58,6 +58,6 @@ inline constexpr QLatin1StringView kKeeps {"castello-keeps"};
 /// on pushing. Returns the revision; empty when there is no such part. Errors: what waiting does
 /// not cure.
 [[nodiscard]] Async<QString> awaitPart(
-    SitePointer site, KubernetesObjects objects, QString name, Say say, std::stop_token stop);
+    ClusterPointer cluster, KubernetesObjects objects, QString name, Say say, std::stop_token stop);
 
 } // namespace castello::steps

@@ -55,25 +55,25 @@ QList<QJsonObject> neverTakenAway()
         kept(definitions, definition, u"helmreleases.helm.toolkit.fluxcd.io"_s)};
 }
 
-Say reporting(StepContext *context)
+Say reporting(StepNotes *context)
 {
     return [context](const QString &condition) { context->report(condition); };
 }
 
 } // namespace
 
-Async<QString> pushWorkloads(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> pushWorkloads(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(requireDnsToken(site, stop)); // else Flux asks in vain for certificates
-    const QString remote = site->castle.gitops.workloads->remote;
+    CASTELLO_CO_CHECK(requireDnsToken(cluster, stop)); // else Flux asks in vain for certificates
+    const QString remote = cluster->castle.gitops.workloads->remote;
     for (int rivals = 0;; ++rivals) {
         context->report(Text::tr("%1 to be read").arg(remote));
-        CASTELLO_CO_TRY(update, prepareWorkloads(site, stop));
+        CASTELLO_CO_TRY(update, prepareWorkloads(cluster->site, stop));
         if (!update.isNeeded()) {
             co_return Text::tr("%1 has everything").arg(remote);
         }
         context->report(Text::tr("%1 to take the changes").arg(remote));
-        const auto pushed = co_await pushBranch(*site->workloads, update.after, stop);
+        const auto pushed = co_await pushPrepared(cluster->site, update, stop);
         if (pushed) {
             co_return Text::tr("%n file(s) changed in %1", nullptr, int(update.changes.size()))
                 .arg(remote);
@@ -85,12 +85,12 @@ Async<QString> pushWorkloads(SitePointer site, Step, StepContext *context, std::
     }
 }
 
-Async<QString> installFlux(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> installFlux(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
     context->report(Text::tr("Flux's own objects"));
-    CASTELLO_CO_TRY(manifest, fluxManifest(site, stop));
+    CASTELLO_CO_TRY(manifest, fluxManifest(cluster->site, stop));
     const auto told = objectsIn(manifest);
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!told || !kubernetes) {
         co_return std::unexpected(told ? kubernetes.error() : told.error());
     }
@@ -102,12 +102,12 @@ Async<QString> installFlux(SitePointer site, Step, StepContext *context, std::st
         if (!comesFirst(object)) {
             break;
         }
-        CASTELLO_CO_CHECK(applyPatiently(site, objects, object, kHandedOver, stop));
+        CASTELLO_CO_CHECK(applyPatiently(cluster, objects, object, kHandedOver, stop));
     }
     for (const QJsonObject &object : std::as_const(all)) {
         if (isDefinition(object)) {
             CASTELLO_CO_CHECK(awaitObject(
-                site,
+                cluster,
                 objects,
                 refOf(object),
                 [](const QJsonObject &found) { return hasCondition(found, u"Established"_s); },
@@ -117,13 +117,13 @@ Async<QString> installFlux(SitePointer site, Step, StepContext *context, std::st
     }
     for (const QJsonObject &object : std::as_const(all)) {
         if (!comesFirst(object)) {
-            CASTELLO_CO_CHECK(applyPatiently(site, objects, object, kHandedOver, stop));
+            CASTELLO_CO_CHECK(applyPatiently(cluster, objects, object, kHandedOver, stop));
         }
     }
     for (const QJsonObject &controller : controllersIn(manifest)) {
         const QString name = refOf(controller).name;
         CASTELLO_CO_CHECK(awaitObject(
-            site,
+            cluster,
             objects,
             refOf(controller),
             [controller](const QJsonObject &found) { return isAvailable(found, controller); },
@@ -131,55 +131,56 @@ Async<QString> installFlux(SitePointer site, Step, StepContext *context, std::st
                 const QJsonObject &) { context->report(Text::tr("%1 to run").arg(name)); },
             stop));
     }
-    co_return Text::tr("%1 runs").arg(site->castle.versions.flux);
+    co_return Text::tr("%1 runs").arg(cluster->castle.versions.flux);
 }
 
-Async<QString> connectFlux(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> connectFlux(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     const KubernetesObjects objects = kubernetes->objects();
     for (const QJsonObject &object : neverTakenAway()) {
-        CASTELLO_CO_CHECK(applyPatiently(site, objects, object, kKeeps, stop));
+        CASTELLO_CO_CHECK(applyPatiently(cluster, objects, object, kKeeps, stop));
     }
     CASTELLO_CO_TRY(planted, objects.read(deployKeySecret(), stop));
-    CASTELLO_CO_TRY(keys, ensureFluxKeys(site, planted.value_or(QJsonObject()), stop));
+    CASTELLO_CO_TRY(keys, ensureFluxKeys(cluster->site, planted.value_or(QJsonObject()), stop));
     for (const QJsonObject &secret : std::as_const(keys.secrets)) {
-        CASTELLO_CO_CHECK(applyPatiently(site, objects, secret, kHandedOver, stop));
+        CASTELLO_CO_CHECK(applyPatiently(cluster, objects, secret, kHandedOver, stop));
     }
-    CASTELLO_CO_CHECK(plantDnsToken(site, objects, stop));
-    CASTELLO_CO_TRY(certificates, plantCertificates(site, objects, stop));
-    for (const YamlValue &object : fluxSyncObjects(site->castle)) {
+    CASTELLO_CO_CHECK(plantDnsToken(cluster, objects, stop));
+    CASTELLO_CO_TRY(certificates, plantCertificates(cluster, objects, stop));
+    for (const YamlValue &object : fluxSyncObjects(cluster->castle)) {
         CASTELLO_CO_CHECK(
-            applyPatiently(site, objects, toJson(object).toObject(), kHandedOver, stop));
+            applyPatiently(cluster, objects, toJson(object).toObject(), kHandedOver, stop));
     }
     const Say say = reporting(context);
-    CASTELLO_CO_CHECK(refreshSource(site, objects, keys.deployKey, say, stop));
-    CASTELLO_CO_TRY(revision, awaitPart(site, objects, fluxKustomization().name, say, stop));
+    CASTELLO_CO_CHECK(refreshSource(cluster, objects, keys.deployKey, say, stop));
+    CASTELLO_CO_TRY(revision, awaitPart(cluster, objects, fluxKustomization().name, say, stop));
     co_return certificates == 0
         ? Text::tr("reads %1").arg(revision)
         : Text::tr("reads %1; has %n certificate(s) of the last cluster", nullptr, certificates)
               .arg(revision);
 }
 
-Async<QString> awaitFlux(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> awaitFlux(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     const KubernetesObjects objects = kubernetes->objects();
     const Say say = reporting(context);
-    CASTELLO_CO_TRY(revision, awaitPart(site, objects, step.subject, say, stop));
+    CASTELLO_CO_TRY(revision, awaitPart(cluster, objects, step.subject, say, stop));
     if (revision.isEmpty()) {
         co_return Text::tr("is not in Git: somebody took it out");
     }
     if (step.subject == u"infra-longhorn") { // a removal may have broken off, and not be wanted now
         CASTELLO_CO_CHECK(allowLonghornsEnd(objects, false, stop));
     }
-    CASTELLO_CO_TRY(missing, awaitCertificate(site, objects, step.subject, say, stop));
+    CASTELLO_CO_TRY(missing, awaitCertificate(cluster, objects, step.subject, say, stop));
     if (!missing.isEmpty()) {
         context->warn(missing);
     }

@@ -20,90 +20,83 @@ struct Text
     Q_DECLARE_TR_FUNCTIONS(castello::KubernetesSteps)
 };
 
-Async<void> keepEncrypted(SitePointer site, Secret kubeconfig, std::stop_token stop)
-{
-    const GeneratedFile file {
-        kKubeconfigFile, kubeconfig.reveal().toByteArray(), Sensitivity::Secret};
-    CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
-    if (const auto written = writeGeneratedFiles(site->filesFolder, {file}, encryption); !written) {
-        co_return std::unexpected(written.error());
-    }
-    co_return {};
-}
-
 /// The Kubernetes node that runs on the machine of the step; none when it left, or when another
 /// machine bears its name by now.
 Async<std::optional<KubernetesNode>> ownKubernetesNode(
-    KubernetesClient kubernetes, Step step, std::stop_token stop)
+    ClusterPointer cluster, KubernetesClient kubernetes, Step step, std::stop_token stop)
 {
     CASTELLO_CO_TRY(all, kubernetes.kubernetesNodes(stop));
-    const auto own = std::ranges::find(all, step.machine->uuid, &KubernetesNode::systemUuid);
+    const auto own = std::ranges::find_if(all,
+        [&](const KubernetesNode &object) { return cluster->machineOf(object) == *step.machine; });
     co_return own == all.cend() ? std::nullopt : std::optional(*own);
 }
 
 /// The same, waiting for an API that is away while a control plane restarts.
-Async<std::optional<KubernetesNode>> awaitOwnKubernetesNode(SitePointer site,
+Async<std::optional<KubernetesNode>> awaitOwnKubernetesNode(ClusterPointer cluster,
     KubernetesClient kubernetes,
     Step step,
-    StepContext *context,
+    StepNotes *context,
     std::stop_token stop)
 {
     for (int attempt = 0;; ++attempt) {
-        const auto own = co_await ownKubernetesNode(kubernetes, step, stop);
+        const auto own = co_await ownKubernetesNode(cluster, kubernetes, step, stop);
         if (own || !mayPass(own.error())) {
             co_return own;
         }
         context->report(Text::tr("the Kubernetes API to answer"));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 } // namespace
 
-Async<QString> fetchKubeconfig(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> fetchKubeconfig(
+    ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
     context->report(Text::tr("a control plane to hand out the kubeconfig"));
     for (int attempt = 0;; ++attempt) {
-        for (const Machine &machine : site->controlPlanes()) {
-            const auto kubeconfig = co_await site->runningTalos(machine)->kubeconfig(stop);
+        for (const Machine &machine : cluster->controlPlanes()) {
+            const auto kubeconfig = co_await cluster->runningTalos(machine)->kubeconfig(stop);
             if (kubeconfig) {
-                CASTELLO_CO_CHECK(keepEncrypted(site, *kubeconfig, stop));
-                co_return Text::tr("kept encrypted in %1").arg(site->filesFolder);
+                CASTELLO_CO_TRY(folder, keepKubeconfig(cluster->site, *kubeconfig, stop));
+                co_return Text::tr("kept encrypted in %1").arg(folder);
             }
             if (!mayPass(kubeconfig.error())) {
                 co_return std::unexpected(kubeconfig.error());
             }
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
-Async<QString> awaitKubernetes(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> awaitKubernetes(
+    ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
     const QString condition
-        = Text::tr("the Kubernetes API to be ready at %1").arg(clusterEndpointUrl(site->castle));
+        = Text::tr("the Kubernetes API to be ready at %1").arg(clusterEndpointUrl(cluster->castle));
     context->report(condition);
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     for (int attempt = 0;; ++attempt) {
         const auto isReady = co_await kubernetes->readyz(stop);
         if (isReady) {
-            co_return Text::tr("answers at %1").arg(clusterEndpointUrl(site->castle));
+            co_return Text::tr("answers at %1").arg(clusterEndpointUrl(cluster->castle));
         }
         if (!mayPass(isReady.error())) {
             co_return std::unexpected(isReady.error());
         }
         const bool saysWhy = isReady.error().code == ErrorCode::Conflict; // its certificate is old
         context->report(saysWhy ? isReady.error().message : condition);
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
-Async<QString> awaitReady(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> awaitReady(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
@@ -114,9 +107,9 @@ Async<QString> awaitReady(SitePointer site, Step step, StepContext *context, std
             co_return std::unexpected(own.error());
         }
         const bool isReady
-            = own && *own && (*own)->systemUuid == step.machine->uuid && (*own)->isReady;
+            = own && *own && cluster->machineOf(**own) == *step.machine && (*own)->isReady;
         if (isReady) {
-            const auto missing = co_await missingOnMachine(site, *step.machine, stop);
+            const auto missing = co_await missingOnMachine(cluster, *step.machine, stop);
             if (!missing && !mayPass(missing.error())) {
                 co_return std::unexpected(missing.error());
             }
@@ -125,20 +118,21 @@ Async<QString> awaitReady(SitePointer site, Step step, StepContext *context, std
         if (condition.isEmpty()) {
             co_return Text::tr("is Ready");
         }
-        CASTELLO_CO_CHECK(reportWait(site, step, context, condition, attempt, stop));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(reportWait(cluster, step, context, condition, attempt, stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 Async<QString> cordonAndDrain(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
-    CASTELLO_CO_CHECK(awaitEtcdElsewhere(site, step, context, stop)); // it may not come back soon
-    CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(site, *kubernetes, step, context, stop));
+    CASTELLO_CO_CHECK(
+        awaitEtcdElsewhere(cluster, step, context, stop)); // it may not come back soon
+    CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(cluster, *kubernetes, step, context, stop));
     if (!own) {
         co_return Text::tr("is no Kubernetes node any more");
     }
@@ -153,29 +147,29 @@ Async<QString> cordonAndDrain(
         if (!mayPass(cordoned.error())) {
             co_return std::unexpected(cordoned.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
     const auto progress = [context](const DrainProgress &drain) {
         context->report(drain.blockedPod.isEmpty()
                 ? Text::tr("%1 pods to leave").arg(drain.remaining)
                 : Text::tr("%1 to be allowed to leave: %2").arg(drain.blockedPod, drain.reason));
     };
-    const DrainScope scope = site->findMachine(*step.machine) != nullptr
+    const DrainScope scope = cluster->findMachine(*step.machine) != nullptr
         ? DrainScope::WhatMovesOn // it comes back
         : DrainScope::All;
     CASTELLO_CO_CHECK(
-        kubernetes->drain(own->name, scope, site->clock, step.deadline, progress, stop));
+        kubernetes->drain(own->name, scope, cluster->clock, step.deadline, progress, stop));
     co_return Text::tr("is empty");
 }
 
-Async<QString> uncordon(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> uncordon(ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(site, *kubernetes, step, context, stop));
+        CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(cluster, *kubernetes, step, context, stop));
         if (!own || !own->isCordonedByUs) {
             co_return own && own->isUnschedulable ? Text::tr("stays cordoned, as somebody left it")
                                                   : Text::tr("takes pods");
@@ -187,20 +181,20 @@ Async<QString> uncordon(SitePointer site, Step step, StepContext *context, std::
         if (!mayPass(done.error())) {
             co_return std::unexpected(done.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 Async<QString> deleteKubernetesNode(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     // The API may move to another control plane right now: asking twice is the same as once.
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(site, *kubernetes, step, context, stop));
+        CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(cluster, *kubernetes, step, context, stop));
         if (!own) {
             co_return Text::tr("is no Kubernetes node any more");
         }
@@ -210,7 +204,7 @@ Async<QString> deleteKubernetesNode(
             co_return std::unexpected(deleted.error());
         }
         if (!deleted) {
-            CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+            CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
         }
     }
 }

@@ -27,27 +27,27 @@ bool isEnding(const QJsonObject &object)
 /// Flux would bring back what Git still asks for. Errors: Conflict, when a person has kept it
 /// there.
 Async<void> awaitItsEndInGit(
-    SitePointer site, KubernetesObjects objects, Say say, std::stop_token stop)
+    ClusterPointer cluster, KubernetesObjects objects, Say say, std::stop_token stop)
 {
     const KubernetesRef part = fluxKustomization(kPart);
     const auto isSeen = [](const QJsonObject &) { return true; };
     const auto isGone = [](const QJsonObject &object) { return object.isEmpty(); };
     const auto tell
         = [say](const QJsonObject &) { say(Text::tr("Flux to let go of %1").arg(kPart)); };
-    CASTELLO_CO_TRY(before, awaitObject(site, objects, part, isSeen, tell, stop));
+    CASTELLO_CO_TRY(before, awaitObject(cluster, objects, part, isSeen, tell, stop));
     if (before.isEmpty()) {
         co_return {};
     }
-    CASTELLO_CO_CHECK(refreshSource(site, objects, {}, say, stop));
-    CASTELLO_CO_CHECK(awaitPart(site, objects, fluxKustomization().name, say, stop));
-    CASTELLO_CO_TRY(after, awaitObject(site, objects, part, isSeen, tell, stop));
+    CASTELLO_CO_CHECK(refreshSource(cluster, objects, {}, say, stop));
+    CASTELLO_CO_CHECK(awaitPart(cluster, objects, fluxKustomization().name, say, stop));
+    CASTELLO_CO_TRY(after, awaitObject(cluster, objects, part, isSeen, tell, stop));
     if (!after.isEmpty() && !isEnding(after)) {
         co_return failure(ErrorCode::Conflict,
             Text::tr("the workloads repository still asks for Longhorn, in lines that somebody "
                      "changed: take %1 out there, and deploy again. Nothing was removed")
                 .arg(kPart));
     }
-    CASTELLO_CO_CHECK(awaitObject(site, objects, part, isGone, tell, stop));
+    CASTELLO_CO_CHECK(awaitObject(cluster, objects, part, isGone, tell, stop));
     co_return {};
 }
 
@@ -84,15 +84,16 @@ Async<void> uninstall(KubernetesObjects objects, QJsonObject release, std::stop_
 
 } // namespace
 
-Async<QString> removeLonghorn(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> removeLonghorn(
+    ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    const auto kubernetes = site->kubernetes();
+    const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
     const KubernetesObjects objects = kubernetes->objects();
     const Say say = [context](const QString &condition) { context->report(condition); };
-    CASTELLO_CO_CHECK(awaitItsEndInGit(site, objects, say, stop));
+    CASTELLO_CO_CHECK(awaitItsEndInGit(cluster, objects, say, stop));
     for (int attempt = 0;; ++attempt) {
         const auto found = co_await objects.read(longhornRelease(), stop);
         if (!found && !mayPass(found.error())) {
@@ -112,7 +113,7 @@ Async<QString> removeLonghorn(SitePointer site, Step, StepContext *context, std:
                     ? Text::tr("Longhorn to be uninstalled: %1").arg(words)
                     : Text::tr("Longhorn to be uninstalled"));
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
     co_return Text::tr("is uninstalled");
 }

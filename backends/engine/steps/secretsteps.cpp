@@ -6,6 +6,7 @@
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/steps/steps.h"
+#include "model/generate/flux/generateflux.h"
 
 #include <QCoreApplication>
 
@@ -20,30 +21,32 @@ struct Text
 
 } // namespace
 
-Async<QString> ensureSecrets(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> ensureSecrets(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    if (site->dnsTrouble && site->observedVms.isEmpty()) { // before anything is made
-        co_return std::unexpected(*site->dnsTrouble);
+    const SitePointer site = cluster->site;
+    const auto trouble = dnsTrouble(*site);
+    if (trouble && cluster->vms.isEmpty()) { // before anything is made
+        co_return std::unexpected(*trouble);
     }
     context->report(Text::tr("the operator's identity from the key store"));
-    const bool hadAccess = site->access.has_value();
-    CASTELLO_CO_TRY(wasMade, ensureAccess(site, stop));
+    const bool hadAccess = cluster->hasAccess();
+    CASTELLO_CO_TRY(wasMade, ensureAccess(cluster->site, stop));
     const QString result = hadAccess || !wasMade
         ? Text::tr("the secrets are there")
-        : Text::tr("made and encrypted: %1").arg(bundlePath(*site));
-    if (!areSecretsShared(*site)) {
-        CASTELLO_CO_CHECK(shareSecrets(site, stop));
+        : Text::tr("made and encrypted: %1").arg(bundlePath(*cluster->site));
+    if (!areSecretsShared(*cluster->site)) {
+        CASTELLO_CO_CHECK(shareSecrets(cluster->site, stop));
     }
-    if (!site->infrastructure) {
+    if (!cluster->castle.gitops.infrastructure) {
         co_return result;
     }
-    const bool isFirst = site->observedVms.isEmpty();
-    if (site->workloads && isFirst) { // so that its key is kept with the others
-        CASTELLO_CO_CHECK(ensureFluxKeys(site, {}, stop));
+    const bool isFirst = cluster->vms.isEmpty();
+    if (hasFlux(cluster->castle) && isFirst) { // so that its key is kept with the others
+        CASTELLO_CO_CHECK(ensureFluxKeys(cluster->site, {}, stop));
     }
-    const QString &remote = site->castle.gitops.infrastructure->remote;
+    const QString &remote = cluster->castle.gitops.infrastructure->remote;
     context->report(Text::tr("%1 to take the castle's files").arg(remote));
-    const auto kept = co_await keepInfrastructure(site, stop);
+    const auto kept = co_await keepInfrastructure(cluster->site, stop);
     if (kept) {
         co_return Text::tr("%1; kept at %2").arg(result, remote);
     }
@@ -55,14 +58,15 @@ Async<QString> ensureSecrets(SitePointer site, Step, StepContext *context, std::
 }
 
 /// What cannot be kept holds up no destruction.
-Async<QString> keepCertificates(SitePointer site, Step, StepContext *context, std::stop_token stop)
+Async<QString> keepCertificates(
+    ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
     context->report(Text::tr("the cluster to tell its certificates"));
-    auto kept = co_await saveCertificates(site, stop);
-    if (kept && *kept > 0 && site->infrastructure) {
+    auto kept = co_await saveCertificates(cluster, stop);
+    if (kept && *kept > 0 && cluster->castle.gitops.infrastructure) {
         context->report(Text::tr("%1 to take the castle's files")
-                .arg(site->castle.gitops.infrastructure->remote));
-        if (const auto pushed = co_await keepInfrastructure(site, stop); !pushed) {
+                .arg(cluster->castle.gitops.infrastructure->remote));
+        if (const auto pushed = co_await keepInfrastructure(cluster->site, stop); !pushed) {
             kept = std::unexpected(pushed.error());
         }
     }

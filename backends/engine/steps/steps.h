@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/cluster.h"
 #include "backends/run/stepexecutor.h"
 
 #include <memory>
@@ -13,108 +13,90 @@
 
 namespace castello::steps {
 
-using SitePointer = std::shared_ptr<Site>;
+/// What steps note for the next run: the machine that was told to begin etcd.
+inline constexpr QLatin1StringView kBootstrapFact("bootstrap");
 
 /// Between two looks at a machine that something is awaited of.
 constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
 
-// secretsteps.cpp, imagesteps.cpp
+// secretsteps.cpp
 [[nodiscard]] Async<QString> ensureSecrets(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> ensureImage(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-
-// createvm.cpp
-/// The tags of a VM of ours.
-[[nodiscard]] QStringList tagsOf(const Site &site, MachineRole role);
-/// A machine's VM as it is created; `image` as VmSpec::image.
-[[nodiscard]] VmSpec specOf(
-    const Site &site, const Machine &machine, int vmid, const QString &image);
-[[nodiscard]] Async<QString> createVm(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-
-// vmsteps.cpp
-[[nodiscard]] Async<QString> configureVm(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> resizeDisk(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> startVm(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> ejectIso(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> shutDownVm(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> stopVm(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
-[[nodiscard]] Async<QString> destroyVm(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+// providersteps.cpp
+/// Every kind of step that a provider carries out.
+[[nodiscard]] Async<QString> byProvider(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+/// Writes on the VM which config it is about to be given: from then on it may be configured, and so
+/// have data and be an etcd member, also when it does not answer.
+[[nodiscard]] Async<void> noteConfig(
+    ClusterPointer cluster, Step step, Secret config, StepNotes *context, std::stop_token stop);
 
 // talossteps.cpp
 [[nodiscard]] Async<QString> awaitMaintenance(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> applyConfig(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> awaitTalos(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> updateConfig(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // etcdsteps.cpp
 [[nodiscard]] Async<QString> bootstrap(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> awaitEtcdMember(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 /// Before a control plane goes down for a while: until etcd is healthy on all the others.
 [[nodiscard]] Async<void> awaitEtcdElsewhere(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> leaveEtcd(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // etcdsnapshot.cpp
 [[nodiscard]] Async<QString> snapshotEtcd(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // kubernetessteps.cpp
 [[nodiscard]] Async<QString> fetchKubeconfig(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> awaitKubernetes(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> awaitReady(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> cordonAndDrain(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> uncordon(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> deleteKubernetesNode(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // fluxsteps.cpp
 [[nodiscard]] Async<QString> pushWorkloads(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> installFlux(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> connectFlux(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> awaitFlux(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> keepCertificates(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // longhornremoval.cpp
 [[nodiscard]] Async<QString> removeLonghorn(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop);
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 /// Whether an error is one that waiting may cure while a machine comes up.
 [[nodiscard]] bool mayPass(const Error &error);
 /// Names the condition that a machine is waited for; from the time on when that takes longer than
 /// usual, with what Talos itself says is missing.
-[[nodiscard]] Async<void> reportWait(SitePointer site,
+[[nodiscard]] Async<void> reportWait(ClusterPointer cluster,
     Step step,
-    StepContext *context,
+    StepNotes *context,
     QString condition,
     int attempt,
     std::stop_token stop);
 /// The address of the step's machine. Errors: NotFound.
-[[nodiscard]] Result<IpAddress> addressOf(const Site &site, const Step &step);
+[[nodiscard]] Result<IpAddress> addressOf(const Cluster &cluster, const Step &step);
 
 } // namespace castello::steps

@@ -3,7 +3,6 @@
 #include "backends/engine/machines/machineaddresses.h"
 #include "backends/engine/steps/machineidentity.h"
 #include "backends/engine/steps/steps.h"
-#include "backends/providers/proxmox/steps/stepvm.h"
 #include "model/plan/diagnosis.h"
 
 #include <QCoreApplication>
@@ -30,9 +29,9 @@ Async<void> checkIdentity(MachineApiPointer talos, Machine machine, std::stop_to
     co_return requirePlannedMachine(machine, {uuid, links, disks});
 }
 
-Result<Machine> plannedMachine(const Site &site, const Step &step)
+Result<Machine> plannedMachine(const Cluster &cluster, const Step &step)
 {
-    const Machine *machine = step.machine ? site.findMachine(*step.machine) : nullptr;
+    const Machine *machine = step.machine ? cluster.findMachine(*step.machine) : nullptr;
     if (!machine) {
         return failure(ErrorCode::NotFound,
             Text::tr("%1 is not in the castle any more; plan again").arg(step.subject));
@@ -41,31 +40,37 @@ Result<Machine> plannedMachine(const Site &site, const Step &step)
 }
 
 /// As noted on its VM before this run.
-bool wasSentConfig(const Site &site, const MachineId &machine)
+bool wasSentConfig(const Cluster &cluster, const MachineId &machine)
 {
-    const auto claim = readOwnershipClaim(site.observedVms.value(machine).description);
+    const auto claim = cluster.vms.value(machine).claim;
     return claim && claim->hasConfig();
 }
 
 /// Who answers at the address; nobody only after some looks in vain.
-Async<TalosPresence> lookForSomebody(SitePointer site, IpAddress address, std::stop_token stop)
+Async<TalosPresence> lookForSomebody(
+    ClusterPointer cluster, IpAddress address, std::stop_token stop)
 {
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(presence, site->presence(address, stop));
+        CASTELLO_CO_TRY(presence, cluster->presence(address, stop));
         if (presence.kind != TalosPresence::Kind::Nobody || attempt == kLooksAtNobody) {
             co_return presence;
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
 /// Has a machine that runs take a config. One that changes its address, or what Talos reads at its
 /// start only, is taken then: the plan restarts the machine.
-Async<ApplyTime> offerConfig(
-    MachineApiPointer talos, Machine machine, Secret config, bool moves, std::stop_token stop)
+Async<ApplyTime> offerConfig(ClusterPointer cluster,
+    MachineApiPointer talos,
+    Machine machine,
+    Secret config,
+    bool moves,
+    std::stop_token stop)
 {
+    CASTELLO_CO_CHECK(learnSystemUuid(cluster, machine.id, stop));
     CASTELLO_CO_TRY(uuid, talos->systemUuid(stop));
-    if (uuid != machine.id.uuid) {
+    if (uuid != cluster->systemUuidOf(machine.id)) {
         co_return failure(ErrorCode::InvalidInput,
             Text::tr("another machine answers in place of %1; nothing was sent to it")
                 .arg(machine.name));
@@ -86,26 +91,26 @@ bool mayPass(const Error &error)
         || error.code == ErrorCode::Conflict || error.code == ErrorCode::UnknownOutcome;
 }
 
-Async<void> reportWait(SitePointer site,
+Async<void> reportWait(ClusterPointer cluster,
     Step step,
-    StepContext *context,
+    StepNotes *context,
     QString condition,
     int attempt,
     std::stop_token stop)
 {
     QStringList missing;
-    const auto address = addressOf(*site, step);
+    const auto address = addressOf(*cluster, step);
     if (attempt >= kUsualAttempts && address && !condition.contains(kTalosWords)) {
-        const auto seen = co_await site->runningTalos(*address)->stage(stop);
+        const auto seen = co_await cluster->runningTalos(*address)->stage(stop);
         missing = seen ? seen->unmetConditions : QStringList();
     }
     context->report(withTalosWords(condition, missing));
     co_return {};
 }
 
-Result<IpAddress> addressOf(const Site &site, const Step &step)
+Result<IpAddress> addressOf(const Cluster &cluster, const Step &step)
 {
-    const auto address = step.machine ? site.addressOf(*step.machine) : std::nullopt;
+    const auto address = step.machine ? cluster.addressOf(*step.machine) : std::nullopt;
     if (!address) {
         return failure(ErrorCode::NotFound,
             Text::tr("the address of %1 is not known; plan again").arg(step.subject));
@@ -114,15 +119,15 @@ Result<IpAddress> addressOf(const Site &site, const Step &step)
 }
 
 Async<QString> awaitMaintenance(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto machine = plannedMachine(*site, step);
+    const auto machine = plannedMachine(*cluster, step);
     if (!machine) {
         co_return std::unexpected(machine.error());
     }
     context->report(Text::tr("the Talos API to answer at %1").arg(machine->address().toString()));
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(presence, site->presence(machine->address(), stop));
+        CASTELLO_CO_TRY(presence, cluster->presence(machine->address(), stop));
         if (presence.kind == TalosPresence::Kind::Running) {
             co_return Text::tr("has its config already");
         }
@@ -130,7 +135,7 @@ Async<QString> awaitMaintenance(
             co_return std::unexpected(presence.trouble.value_or(Error {}));
         }
         if (presence.kind == TalosPresence::Kind::Maintenance) {
-            const MachineApiPointer talos = site->talos(machine->address(), TalosMaintenance {});
+            const MachineApiPointer talos = cluster->talos(machine->address(), TalosMaintenance {});
             const auto checked = co_await checkIdentity(talos, *machine, stop);
             if (checked) {
                 co_return Text::tr("waits for its config at %1").arg(machine->address().toString());
@@ -139,21 +144,22 @@ Async<QString> awaitMaintenance(
                 co_return std::unexpected(checked.error());
             }
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
-Async<QString> applyConfig(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> applyConfig(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto machine = plannedMachine(*site, step);
+    const auto machine = plannedMachine(*cluster, step);
     if (!machine) {
         co_return std::unexpected(machine.error());
     }
-    CASTELLO_CO_TRY(presence, lookForSomebody(site, machine->address(), stop));
+    CASTELLO_CO_TRY(presence, lookForSomebody(cluster, machine->address(), stop));
     if (presence.kind == TalosPresence::Kind::Running) {
         co_return Text::tr("has its config already");
     }
-    if (presence.kind == TalosPresence::Kind::Nobody && wasSentConfig(*site, machine->id)) {
+    if (presence.kind == TalosPresence::Kind::Nobody && wasSentConfig(*cluster, machine->id)) {
         co_return Text::tr("takes the config that an earlier run sent");
     }
     if (presence.kind != TalosPresence::Kind::Maintenance) {
@@ -162,17 +168,18 @@ Async<QString> applyConfig(SitePointer site, Step step, StepContext *context, st
             {},
             {}}));
     }
-    const auto config = site->machineConfig(*machine);
+    const auto config = cluster->machineConfig(*machine);
     if (!config) {
         co_return std::unexpected(config.error());
     }
-    const MachineApiPointer talos = site->talos(machine->address(), TalosMaintenance {});
+    const MachineApiPointer talos = cluster->talos(machine->address(), TalosMaintenance {});
     // Again, right before the keys leave us: the machine at this address may have changed.
     CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop));
     const Secret bytes(config->content);
     context->report(Text::tr("the machine to check the config"));
     CASTELLO_CO_TRY(dryRun, talos->applyConfiguration(bytes, ApplyTime::Never, stop));
-    CASTELLO_CO_CHECK(noteConfig(site, step, bytes, stop));
+    CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
+    CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop)); // the note may have waited for minutes
     context->report(Text::tr("the machine to take the config"));
     const auto applied = co_await talos->applyConfiguration(bytes, ApplyTime::Now, stop);
     // A lost answer, and a config that it is taking already, are settled by the next step, which
@@ -184,19 +191,21 @@ Async<QString> applyConfig(SitePointer site, Step step, StepContext *context, st
     co_return Text::tr("took its config");
 }
 
-Async<QString> awaitTalos(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> awaitTalos(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
     context->report(Text::tr("the Talos API to answer with the cluster's certificate"));
     for (int attempt = 0;; ++attempt) {
-        if (site->observedVms.contains(*step.machine)) { // it may live where it was before
-            CASTELLO_CO_TRY(seen, findLivingMachine(site, *step.machine, stop));
+        if (cluster->vms.contains(*step.machine)) { // it may live where it was before
+            CASTELLO_CO_TRY(seen, findLivingMachine(cluster, *step.machine, stop));
         }
-        const auto address = addressOf(*site, step);
+        const auto address = addressOf(*cluster, step);
         if (!address) {
             co_return std::unexpected(address.error());
         }
-        const auto version = co_await site->runningTalos(*address)->version(stop);
+        const auto version = co_await cluster->runningTalos(*address)->version(stop);
         if (version) {
+            CASTELLO_CO_CHECK(learnSystemUuid(cluster, *step.machine, stop));
             co_return Text::tr("runs Talos %1").arg(version->tag);
         }
         if (attempt >= kUsualAttempts) {
@@ -208,28 +217,30 @@ Async<QString> awaitTalos(SitePointer site, Step step, StepContext *context, std
         if (!mayPass(version.error()) && version.error().code != ErrorCode::PermissionDenied) {
             co_return std::unexpected(version.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 
-Async<QString> updateConfig(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> updateConfig(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto machine = plannedMachine(*site, step);
+    const auto machine = plannedMachine(*cluster, step);
     if (!machine) {
         co_return std::unexpected(machine.error());
     }
-    const auto config = site->machineConfig(*machine);
+    const auto config = cluster->machineConfig(*machine);
     if (!config) {
         co_return std::unexpected(config.error());
     }
     const Secret bytes(config->content);
-    const MachineApiPointer talos = site->runningTalos(*machine);
-    const bool moves = site->addressOf(machine->id) != machine->address();
+    const MachineApiPointer talos = cluster->runningTalos(*machine);
+    const bool moves
+        = !machine->interfaces.isEmpty() && cluster->addressOf(machine->id) != machine->address();
     context->report(Text::tr("the machine to check the config"));
     for (int attempt = 0;; ++attempt) {
-        const auto offered = co_await offerConfig(talos, *machine, bytes, moves, stop);
+        const auto offered = co_await offerConfig(cluster, talos, *machine, bytes, moves, stop);
         if (offered) {
-            CASTELLO_CO_CHECK(noteConfig(site, step, bytes, stop));
+            CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
             co_return *offered == ApplyTime::NextStart
                 ? Text::tr("takes its new config when it starts again")
                 : Text::tr("has its new config");
@@ -238,7 +249,7 @@ Async<QString> updateConfig(SitePointer site, Step step, StepContext *context, s
         if (!mayPass(offered.error())) {
             co_return std::unexpected(offered.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
 

@@ -24,6 +24,7 @@ struct KubernetesNodeInfo
     QString kubeletVersion;
     int cores = 1;
     Mebibytes memory;
+    QMap<QString, QString> labels {}; ///< of its machine config
 };
 
 struct KubernetesNode

@@ -109,7 +109,8 @@ std::optional<IpAddress> TalosMachine::address() const
             return configured;
         }
     }
-    if (m_image.platform != u"nocloud") {
+    // From the cloud-init drive, or by DHCP. Source: Talos v1.13 platform/nocloud, platform/aws.
+    if (m_image.platform != u"nocloud" && m_image.platform != u"aws") {
         return std::nullopt;
     }
     for (const GuestInterface &card : m_hardware.interfaces) {
@@ -247,6 +248,7 @@ KubernetesNodeInfo TalosMachine::kubernetesNodeInfo() const
     info.systemUuid = m_hardware.smbiosUuid.toString(QUuid::WithoutBraces);
     info.osImage = u"Talos (%1)"_s.arg(m_image.version);
     info.kubeletVersion = m_disk.config->kubernetesVersion;
+    info.labels = m_disk.config->labels;
     info.cores = m_hardware.cores;
     info.memory = m_hardware.memory;
     return info;

@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 add_subdirectory(api)
-target_sources(castello_engine PRIVATE
-    adoption.cpp
-    capabilities.cpp
+castello_add_library(castello_proxmox)
+target_sources(castello_proxmox PRIVATE
+    claims.cpp
     hostcapacities.cpp
     images/imagecache.cpp
     images/imagefile.cpp
@@ -11,6 +11,9 @@ target_sources(castello_engine PRIVATE
     images/imagestate.cpp
     images/imagesteps.cpp
     interruptedrun.cpp
+    keeplogin.cpp
+    look.cpp
+    openproxmox.cpp
     orphanedvolumes.cpp
     preflight/capacityrules.cpp
     preflight/grants.cpp
@@ -18,16 +21,22 @@ target_sources(castello_engine PRIVATE
     preflight/hostrules.cpp
     preflight/imagerules.cpp
     preflight/judge.cpp
+    preflight/preflight.cpp
     preflight/questions.cpp
     preflight/rights.cpp
     preflight/rightsrules.cpp
     preflight/storagecontent.cpp
     preflight/survey.cpp
     preflight/templaterules.cpp
+    proxmoxcluster.cpp
+    proxmoxprovider.cpp
     stepattempts.cpp
     steps/createvm.cpp
     steps/proxmoxtasks.cpp
     steps/stepvm.cpp
     steps/vmsteps.cpp
     templates.cpp
+    vmplaces.cpp
 )
+target_link_libraries(castello_proxmox PUBLIC castello_proxmox_api castello_providers)
+target_link_libraries(castello_all_providers INTERFACE castello_proxmox)

@@ -31,21 +31,19 @@ void addDisk(HostCapacity &capacity, const QString &name, const QList<ProxmoxSto
 
 } // namespace
 
-QMap<HostRef, HostCapacity> capacitiesOf(const Site &site)
+QMap<HostRef, HostCapacity> capacitiesOf(const ProxmoxCluster &cluster)
 {
     QMap<HostRef, HostCapacity> capacities;
-    for (const HostRef &host : site.castle.hosts()) {
-        const ProxmoxInventory inventory = site.inventories.value(host.provider);
-        const auto found = std::ranges::find(inventory.hosts, host.host, &ProxmoxHost::name);
-        if (found == inventory.hosts.cend()) {
-            continue;
+    const ProxmoxInventory &inventory = cluster.inventory;
+    const QList<HostRef> drawn = cluster.castle.hosts();
+    for (const ProxmoxHost &found : inventory.hosts) {
+        const HostRef host {cluster.key, found.name};
+        HostCapacity capacity {.cores = found.cores, .memory = found.memory};
+        capacity.isOnline = found.isOnline;
+        if (drawn.contains(host)) { // what goes on elsewhere is no news
+            addUse(capacity, host, inventory.vms);
+            addDisk(capacity, cluster.settings.diskStorage, inventory.storages.value(found.name));
         }
-        HostCapacity capacity {.cores = found->cores, .memory = found->memory};
-        capacity.isOnline = found->isOnline;
-        addUse(capacity, host, inventory.vms);
-        addDisk(capacity,
-            site.castle.providers.value(host.provider).diskStorage,
-            inventory.storages.value(host.host));
         capacities.insert(host, capacity);
     }
     return capacities;

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/interruptedrun.h"
 
-#include "backends/engine/machines/machineaddresses.h"
 #include "backends/providers/proxmox/orphanedvolumes.h"
 #include "backends/providers/proxmox/steps/facts.h"
-#include "backends/run/journal.h"
+#include "backends/providers/proxmox/vmplaces.h"
 
 #include <QCoreApplication>
 
@@ -18,22 +17,21 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
-
 constexpr auto kPatience = 900s; ///< of the clock; as long as a create may take
 constexpr Backoff kPoll {1s, 5s, 1.5};
 
-Async<void> awaitTask(SitePointer site, QString text, Plan::Purpose purpose, std::stop_token stop)
+Async<void> awaitTask(
+    ProxmoxPointer cluster, QString text, Plan::Purpose purpose, std::stop_token stop)
 {
-    const auto fact = steps::TaskFact::parse(text);
-    const auto proxmox = fact ? site->providers.value(fact->provider) : nullptr;
-    if (!proxmox) { // the castle no longer names it
+    const auto fact = proxmox::TaskFact::parse(text);
+    if (!fact || fact->provider != cluster->key) {
         co_return {};
     }
     if (purpose == Plan::Purpose::Destroy && fact->task.type == "qmshutdown"_L1) {
         co_return {}; // the plug is pulled next, and Talos may take minutes
     }
-    const auto outcome = co_await proxmox->await(fact->task, site->clock, kPatience, {}, stop);
+    const auto outcome
+        = co_await cluster->client->await(fact->task, cluster->clock, kPatience, {}, stop);
     // However it ended, and also when Proxmox has forgotten it: what came of it is looked at.
     if (!outcome && outcome.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(outcome.error());
@@ -42,39 +40,24 @@ Async<void> awaitTask(SitePointer site, QString text, Plan::Purpose purpose, std
 }
 
 /// Whether a task that makes the VM runs, or may: our own tasks we may always see.
-Async<bool> isBeingMade(SitePointer site, HostRef host, int vmid, std::stop_token stop)
+Async<bool> isBeingMade(ProxmoxPointer cluster, HostRef host, int vmid, std::stop_token stop)
 {
-    const auto tasks = co_await site->providers.value(host.provider)->runningTaskIds(host, stop);
+    const auto tasks = co_await cluster->client->runningTaskIds(host, stop);
     const QString id = QString::number(vmid);
     co_return !tasks || std::ranges::contains(*tasks, id, &Upid::id);
 }
 
-/// The VM where it is now: it may have been made and moved since.
-Async<std::optional<ObservedVm>> readWherever(
-    SitePointer site, HostRef host, int vmid, std::stop_token stop)
-{
-    const auto proxmox = site->providers.value(host.provider);
-    auto vm = co_await proxmox->readVm(host, vmid, stop);
-    if (!vm && mayBeElsewhere(vm.error())) {
-        const auto place = co_await findVmPlace(site, host.provider, vmid, stop);
-        if (place && *place && (*place)->host != host) {
-            vm = co_await proxmox->readVm((*place)->host, vmid, stop);
-        }
-    }
-    co_return vm;
-}
-
 /// Until the VMID is free, its VM may be seen, or nobody makes it any more. Returns whether a VM
 /// has it then that we may not see.
-Async<bool> awaitCreation(SitePointer site, HostRef host, int vmid, std::stop_token stop)
+Async<bool> awaitCreation(ProxmoxPointer cluster, HostRef host, int vmid, std::stop_token stop)
 {
-    const auto end = site->clock->now() + kPatience;
-    for (int attempt = 0; site->clock->now() < end; ++attempt) {
-        CASTELLO_CO_TRY(isFree, site->providers.value(host.provider)->isVmidFree(vmid, stop));
+    const auto end = cluster->clock->now() + kPatience;
+    for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
+        CASTELLO_CO_TRY(isFree, cluster->client->isVmidFree(vmid, stop));
         if (isFree) {
             co_return false;
         }
-        const auto vm = co_await readWherever(site, host, vmid, stop);
+        const auto vm = co_await readWherever(cluster, host, vmid, stop);
         if (vm && (!*vm || (*vm)->lock.isEmpty())) {
             co_return false;
         }
@@ -83,19 +66,19 @@ Async<bool> awaitCreation(SitePointer site, HostRef host, int vmid, std::stop_to
             co_return false; // its host is down: the observer says what that hides
         }
         if (why == ErrorCode::PermissionDenied || why == ErrorCode::NotFound) {
-            CASTELLO_CO_TRY(isToCome, isBeingMade(site, host, vmid, stop));
+            CASTELLO_CO_TRY(isToCome, isBeingMade(cluster, host, vmid, stop));
             if (!isToCome) {
                 co_return true;
             }
         } else if (!vm) {
             co_return std::unexpected(vm.error());
         }
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kPoll.after(attempt), stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
     co_return false; // somebody else's, then
 }
 
-QString describeHidden(const steps::VmPlaceFact &place)
+QString describeHidden(const proxmox::VmPlaceFact &place)
 {
     return QCoreApplication::translate("castello::Engine",
         "an interrupted run was to make VM %1 on %2, and there is one that the token may not see. "
@@ -106,15 +89,15 @@ QString describeHidden(const steps::VmPlaceFact &place)
 }
 
 /// Of a VM whose destruction nobody saw the end of: what a person should know.
-Async<QStringList> leftOfDestroyed(SitePointer site, steps::DestroyFact fact, std::stop_token stop)
+Async<QStringList> leftOfDestroyed(
+    ProxmoxPointer cluster, proxmox::DestroyFact fact, std::stop_token stop)
 {
-    const steps::VmPlaceFact place = fact.place;
-    CASTELLO_CO_TRY(
-        isFree, site->providers.value(place.host.provider)->isVmidFree(place.vmid, stop));
+    const proxmox::VmPlaceFact place = fact.place;
+    CASTELLO_CO_TRY(isFree, cluster->client->isVmidFree(place.vmid, stop));
     if (!isFree) {
         co_return {};
     }
-    CASTELLO_CO_TRY(volumes, findLeftVolumes(site, fact, stop));
+    CASTELLO_CO_TRY(volumes, findLeftVolumes(cluster, fact, stop));
     if (volumes.isEmpty()) {
         co_return {};
     }
@@ -128,30 +111,31 @@ Async<QStringList> leftOfDestroyed(SitePointer site, steps::DestroyFact fact, st
 } // namespace
 
 Async<QStringList> settleInterruptedRun(
-    SitePointer site, Plan::Purpose purpose, std::stop_token stop)
+    ProxmoxPointer cluster, QList<JournalFact> facts, Plan::Purpose purpose, std::stop_token stop)
 {
-    const QList<JournalFact> facts = Journal::readOpenFacts(site->stateFolder);
-    for (const JournalFact &fact : facts) {
-        if (fact.key == steps::kTaskFact) {
-            CASTELLO_CO_CHECK(awaitTask(site, fact.value, purpose, stop));
+    for (const JournalFact &fact : std::as_const(facts)) {
+        if (fact.key == proxmox::kTaskFact) {
+            CASTELLO_CO_CHECK(awaitTask(cluster, fact.value, purpose, stop));
         }
     }
     QStringList notes;
-    for (const JournalFact &fact : facts) {
-        const auto place
-            = fact.key == steps::kCreateFact ? steps::VmPlaceFact::parse(fact.value) : std::nullopt;
-        if (place && site->providers.contains(place->host.provider)) {
-            CASTELLO_CO_TRY(isHidden, awaitCreation(site, place->host, place->vmid, stop));
+    for (const JournalFact &fact : std::as_const(facts)) {
+        const auto place = fact.key == proxmox::kCreateFact
+            ? proxmox::VmPlaceFact::parse(fact.value)
+            : std::nullopt;
+        if (place && place->host.provider == cluster->key) {
+            CASTELLO_CO_TRY(isHidden, awaitCreation(cluster, place->host, place->vmid, stop));
             if (isHidden) {
                 notes.append(describeHidden(*place));
             }
         }
     }
-    for (const JournalFact &fact : facts) {
-        const auto gone = fact.key == steps::kDestroyFact ? steps::DestroyFact::parse(fact.value)
-                                                          : std::nullopt;
-        if (gone && site->providers.contains(gone->place.host.provider)) {
-            CASTELLO_CO_TRY(left, leftOfDestroyed(site, *gone, stop));
+    for (const JournalFact &fact : std::as_const(facts)) {
+        const auto gone = fact.key == proxmox::kDestroyFact
+            ? proxmox::DestroyFact::parse(fact.value)
+            : std::nullopt;
+        if (gone && gone->place.host.provider == cluster->key) {
+            CASTELLO_CO_TRY(left, leftOfDestroyed(cluster, *gone, stop));
             notes += left;
         }
     }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 #include "model/plan/plan.h"
 
 #include <memory>
@@ -10,13 +10,13 @@
 
 namespace castello {
 
-/// Waits for what an interrupted run left going at the providers, so that what is observed next
+/// Waits for what an interrupted run left going at the cluster, so that what is observed next
 /// holds still: tasks that it journalled, but for shutdowns where all is destroyed, and VMs whose
 /// create call was sent and whose task is not known. Such a VM can be seen only once it has joined
 /// its pool; to plan before that would make it twice. Returns what a person should know of it,
 /// translated: disks of a VM whose destruction nobody saw the end of, a VM in the making that we
-/// may not see. Errors: Unreachable and PermissionDenied of the providers, Timeout, Cancelled.
+/// may not see. Errors: Unreachable and PermissionDenied of the server, Timeout, Cancelled.
 [[nodiscard]] Async<QStringList> settleInterruptedRun(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop);
+    ProxmoxPointer cluster, QList<JournalFact> facts, Plan::Purpose purpose, std::stop_token stop);
 
 } // namespace castello

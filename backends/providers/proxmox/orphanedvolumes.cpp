@@ -18,7 +18,7 @@ struct Text
 bool isMadeAgain(const Plan &plan, const Step &destroy)
 {
     return std::ranges::any_of(plan.steps, [&destroy](const Step &step) {
-        return step.kind == StepKind::CreateVm && step.vmid == destroy.vmid
+        return step.kind == StepKind::CreateVm && step.vm == destroy.vm
             && step.host->provider == destroy.host->provider;
     });
 }
@@ -26,12 +26,12 @@ bool isMadeAgain(const Plan &plan, const Step &destroy)
 } // namespace
 
 Async<QStringList> findLeftVolumes(
-    std::shared_ptr<Site> site, steps::DestroyFact destroyed, std::stop_token stop)
+    ProxmoxPointer cluster, proxmox::DestroyFact destroyed, std::stop_token stop)
 {
     const auto [host, vmid] = destroyed.place;
-    const auto proxmox = site->providers.value(host.provider);
+    const auto proxmox = cluster->client;
     QStringList storages = destroyed.storages;
-    storages.append(site->castle.providers.value(host.provider).diskStorage);
+    storages.append(cluster->settings.diskStorage);
     storages.removeDuplicates();
     QStringList left;
     for (const QString &storage : std::as_const(storages)) {
@@ -58,33 +58,33 @@ QString adviceOnLeftVolumes()
                     "on that storage has a VM with this VMID and nobody needs what is on them.");
 }
 
-Async<QStringList> findLeftovers(std::shared_ptr<Site> site, Plan destroyed, std::stop_token stop)
+Async<Leftovers> findLeftovers(ProxmoxPointer cluster, Plan done, std::stop_token stop)
 {
-    QStringList leftovers;
-    QMap<QString, QList<VmSummary>> listed; // by provider, asked once
-    for (const Step &step : std::as_const(destroyed.steps)) {
+    Leftovers left;
+    std::optional<QList<VmSummary>> listed; // asked once
+    for (const Step &step : std::as_const(done.steps)) {
         // One that was made anew is there again; what its old VM left its own step has said.
-        if (step.kind != StepKind::DestroyVm || isMadeAgain(destroyed, step)) {
+        if (step.kind != StepKind::DestroyVm || step.host->provider != cluster->key
+            || isMadeAgain(done, step)) {
             continue;
         }
-        const steps::DestroyFact gone {{*step.host, step.vmid}, step.storages};
-        CASTELLO_CO_TRY(volumes, findLeftVolumes(site, gone, stop));
+        const proxmox::DestroyFact gone {{*step.host, vmidOf(step)}, step.storages};
+        CASTELLO_CO_TRY(volumes, findLeftVolumes(cluster, gone, stop));
         for (const QString &volume : std::as_const(volumes)) {
-            leftovers.append(Text::tr("%1 on %2").arg(volume, step.host->toString()));
+            left.things.append(Text::tr("%1 on %2").arg(volume, step.host->toString()));
         }
-        const QString provider = step.host->provider;
-        if (!listed.contains(provider)) {
-            CASTELLO_CO_TRY(vms, site->providers.value(provider)->listVms(stop));
-            listed.insert(provider, vms);
+        if (!listed) {
+            CASTELLO_CO_TRY(vms, cluster->client->listVms(stop));
+            listed = vms;
         }
-        const QList<VmSummary> vms = listed.value(provider);
-        const QString pool = site->castle.providers.value(provider).pool;
-        const auto vm = std::ranges::find(vms, step.vmid, &VmSummary::vmid);
-        if (vm != vms.end() && vm->pool == pool) {
-            leftovers.append(Text::tr("VM %1 in the pool %2").arg(step.vmid).arg(pool));
+        const QString pool = cluster->settings.pool;
+        const auto vm = std::ranges::find(*listed, vmidOf(step), &VmSummary::vmid);
+        if (vm != listed->end() && vm->pool == pool) {
+            left.things.append(Text::tr("VM %1 in the pool %2").arg(step.vm, pool));
         }
     }
-    co_return leftovers;
+    left.advice = left.things.isEmpty() ? QString() : adviceOnLeftVolumes();
+    co_return left;
 }
 
 } // namespace castello

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 #include "backends/providers/proxmox/steps/facts.h"
 #include "model/plan/plan.h"
 
@@ -15,14 +15,13 @@ namespace castello {
 /// VM had some: a linked clone lies where its template does. Their ids, as far as the token may see
 /// them. Errors: Cancelled, Unreachable, Timeout.
 [[nodiscard]] Async<QStringList> findLeftVolumes(
-    std::shared_ptr<Site> site, steps::DestroyFact destroyed, std::stop_token stop);
+    ProxmoxPointer cluster, proxmox::DestroyFact destroyed, std::stop_token stop);
 
 /// What a person should know before removing them: a volume tells its VMID, not whose it is.
 [[nodiscard]] QString adviceOnLeftVolumes();
 
-/// Of everything that a plan destroyed, pool members too: one translated line each; empty =
-/// nothing.
-[[nodiscard]] Async<QStringList> findLeftovers(
-    std::shared_ptr<Site> site, Plan destroyed, std::stop_token stop);
+/// As Provider::findLeftovers.
+[[nodiscard]] Async<Leftovers> findLeftovers(
+    ProxmoxPointer cluster, Plan done, std::stop_token stop);
 
 } // namespace castello

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/stepattempts.h"
 
-#include "backends/engine/machines/machineaddresses.h"
 #include "backends/providers/proxmox/api/proxmoxerror.h"
+#include "backends/providers/proxmox/vmplaces.h"
 
 #include <QCoreApplication>
 
@@ -17,8 +17,6 @@ using namespace std::chrono_literals;
 /// minutes.
 constexpr int kAttempts = 6;
 constexpr Backoff kPause {4s, 60s, 2.0};
-constexpr Backoff kLook {2s, 10s, 1.3}; ///< at a VM on its way
-constexpr int kMoves = 5; ///< that one step goes after
 
 struct Text
 {
@@ -37,112 +35,16 @@ bool makesOrDestroys(const Step &step)
     return step.kind == StepKind::CreateVm || step.kind == StepKind::DestroyVm;
 }
 
-/// Whether a step looks for its VM at a host of Proxmox, before it does anything.
-bool asksItsHost(const Step &step)
-{
-    switch (step.kind) {
-    case StepKind::CreateVm:
-    case StepKind::ConfigureVm:
-    case StepKind::ResizeDisk:
-    case StepKind::StartVm:
-    case StepKind::ApplyConfig:
-    case StepKind::UpdateConfig:
-    case StepKind::EjectIso:
-    case StepKind::ShutDownVm:
-    case StepKind::StopVm:
-    case StepKind::DestroyVm:
-        return step.machine && step.host;
-    default:
-        return false;
-    }
-}
-
-/// Where the machine's VM was seen last: an earlier step may have gone after it.
-HostRef lastHostOf(const Site &site, const Step &step)
-{
-    const auto vm = site.observedVms.constFind(*step.machine);
-    const bool isIt = vm != site.observedVms.cend() && vm->vmid == step.vmid
-        && vm->host.provider == step.host->provider;
-    return isIt && step.kind != StepKind::CreateVm ? vm->host : *step.host;
-}
-
-void rememberHost(Site &site, const Step &step, const HostRef &host)
-{
-    const auto vm = site.observedVms.find(*step.machine);
-    if (vm != site.observedVms.end() && vm->vmid == step.vmid
-        && vm->host.provider == host.provider) {
-        vm->host = host;
-    }
-}
-
-Error tooLongOnItsWay(const Step &step, const HostRef &host)
-{
-    return {ErrorCode::Conflict,
-        Text::tr("VM %1 is still on its way to another host; run again when it has arrived. If "
-                 "Proxmox shows no such task, the migration was broken off: have an administrator "
-                 "run qm unlock %1 on %2.")
-            .arg(step.vmid)
-            .arg(host.host),
-        {},
-        {}};
-}
-
-Error hostIsCutOff(const Step &step, const Error &error)
-{
-    return {ErrorCode::Unreachable,
-        Text::tr("%1 does not answer the other hosts of its Proxmox cluster, so that nothing can "
-                 "be done to VM %2 there, which may run on. See that the host is up and reaches "
-                 "the others, then run again.")
-            .arg(step.host->host)
-            .arg(step.vmid),
-        error.toString(),
-        {}};
-}
-
-/// After a step did not find its VM, or found it on its way: the host where it is once it has
-/// arrived; nothing when that is where the step looked. Errors: Cancelled, Conflict when it is on
-/// its way for too long, Unreachable when its host is.
-Async<std::optional<HostRef>> goAfterVm(std::shared_ptr<Site> site,
-    Step step,
-    Error error,
-    std::chrono::system_clock::time_point end,
-    StepContext *context,
-    std::stop_token stop)
-{
-    for (int look = 0;; ++look) {
-        const auto place = co_await findVmPlace(site, step.host->provider, step.vmid, stop);
-        if (!place && place.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(place.error());
-        }
-        if (!place || !*place) { // the step's own error says more
-            co_return std::nullopt;
-        }
-        const bool isThere = (*place)->host == *step.host;
-        if (!(*place)->isOnItsWay) {
-            if (isThere && !(*place)->isHostOnline && error.code != ErrorCode::NotFound) {
-                co_return std::unexpected(hostIsCutOff(step, error));
-            }
-            co_return isThere && !saysOnItsWay(error) ? std::nullopt
-                                                      : std::optional((*place)->host);
-        }
-        if (site->clock->now() >= end) {
-            co_return std::unexpected(tooLongOnItsWay(step, (*place)->host));
-        }
-        context->report(Text::tr("VM %1 to arrive on another host").arg(step.vmid));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(kLook.after(look), stop));
-    }
-}
-
 /// The error, and what a person finds in the VM's place.
 Async<QString> explainRemains(
-    std::shared_ptr<Site> site, Step step, Error error, std::stop_token stop)
+    ProxmoxPointer cluster, StepOrder step, Error error, std::stop_token stop)
 {
-    const auto proxmox = site->providers.value(step.host->provider);
-    const auto isFree = co_await proxmox->isVmidFree(step.vmid, stop);
+    const auto proxmox = cluster->client;
+    const auto isFree = co_await proxmox->isVmidFree(vmidOf(step), stop);
     if (!isFree || *isFree) {
         co_return std::unexpected(std::move(error));
     }
-    const auto vm = co_await proxmox->readVm(*step.host, step.vmid, stop);
+    const auto vm = co_await proxmox->readVm(*step.host, vmidOf(step), stop);
     const bool isHidden = !vm && vm.error().code == ErrorCode::PermissionDenied;
     const bool isLocked = vm && *vm && !(*vm)->lock.isEmpty();
     if (isHidden || isLocked) {
@@ -150,7 +52,7 @@ Async<QString> explainRemains(
             + Text::tr(
                 "There is a VM %1 on %2, %3. Unless its task still runs it is a remnant: have "
                 "an administrator run qm unlock %1 and qm destroy %1 there.")
-                  .arg(step.vmid)
+                  .arg(step.vm)
                   .arg(step.host->host,
                       isHidden ? Text::tr("which the token may not see")
                                : Text::tr("locked (%1)").arg((*vm)->lock));
@@ -161,23 +63,26 @@ Async<QString> explainRemains(
 } // namespace
 
 Async<QString> attemptStep(StepFunction function,
-    std::shared_ptr<Site> site,
-    Step step,
-    StepContext *context,
+    ProxmoxPointer cluster,
+    StepOrder step,
+    StepNotes *context,
     std::stop_token stop)
 {
-    const auto end = site->clock->now() + step.deadline * 3 / 4; // so that it can be said why
-    const bool goesAfterIt = asksItsHost(step);
-    if (goesAfterIt) {
-        step.host = lastHostOf(*site, step);
+    const auto end = cluster->clock->now() + step.deadline * 3 / 4; // so that it can be said why
+    const bool hasVm = !step.vm.isEmpty() && step.host;
+    if (step.kind == StepKind::CreateVm) {
+        cluster->foundOn.remove(vmidOf(step)); // that was its predecessor
+    } else if (hasVm) { // an earlier step may have gone after it
+        step.host = cluster->foundOn.value(vmidOf(step), *step.host);
     }
     for (int attempt = 0, moves = 0;; ++attempt) {
-        auto result = co_await function(site, step, context, stop);
-        if (!result && goesAfterIt && moves < kMoves
+        auto result = co_await function(cluster, step, context, stop);
+        if (!result && hasVm && moves < kMoves
             && (mayBeElsewhere(result.error()) || saysOnItsWay(result.error()))) {
-            CASTELLO_CO_TRY(host, goAfterVm(site, step, result.error(), end, context, stop));
+            const VmRef vm {*step.host, step.vm};
+            CASTELLO_CO_TRY(host, goAfterVm(cluster, vm, result.error(), end, context, stop));
             if (host) {
-                rememberHost(*site, step, *host);
+                cluster->foundOn.insert(vmidOf(step), *host);
                 step.host = *host;
                 ++moves;
                 --attempt;
@@ -185,7 +90,7 @@ Async<QString> attemptStep(StepFunction function,
             }
         }
         if (!result && makesOrDestroys(step) && result.error().code == ErrorCode::UnknownOutcome) {
-            auto explained = co_await explainRemains(site, step, result.error(), stop);
+            auto explained = co_await explainRemains(cluster, step, result.error(), stop);
             co_return explained;
         }
         const bool wasLocked = !result && isLockTimeout(result.error());
@@ -194,8 +99,8 @@ Async<QString> attemptStep(StepFunction function,
             co_return result;
         }
         context->report(wasLocked ? Text::tr("a lock of Proxmox that something else holds")
-                                  : Text::tr("another look at VM %1").arg(step.vmid));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(pauseAfter(attempt, step), stop));
+                                  : Text::tr("another look at VM %1").arg(step.vm));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(pauseAfter(attempt, step), stop));
     }
 }
 

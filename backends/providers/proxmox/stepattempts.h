@@ -2,16 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
-#include "backends/run/stepexecutor.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 
 #include <memory>
 
 namespace castello {
 
-/// What a step of one kind does; see steps/steps.h.
-using StepFunction
-    = Async<QString> (*)(std::shared_ptr<Site>, Step, StepContext *, std::stop_token);
+/// What a step of one kind does; see steps/vmsteps.h.
+using StepFunction = Async<QString> (*)(ProxmoxPointer, StepOrder, StepNotes *, std::stop_token);
 
 /// Carries a step out. When Proxmox did nothing, because a lock was held for too long or because
 /// the VM had just been changed, the step is begun anew after a pause: it reads what there is
@@ -20,9 +18,9 @@ using StepFunction
 /// When nobody knows what became of a VM in the making or on its way out, the error says what is
 /// there and who can take it away.
 [[nodiscard]] Async<QString> attemptStep(StepFunction function,
-    std::shared_ptr<Site> site,
-    Step step,
-    StepContext *context,
+    ProxmoxPointer cluster,
+    StepOrder step,
+    StepNotes *context,
     std::stop_token stop);
 
 } // namespace castello

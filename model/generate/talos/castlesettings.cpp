@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/talos/castlesettings.h"
 
+#include "model/castle/groupnetworks.h"
 #include "model/generate/cilium.h"
 #include "model/generate/storagemachines.h"
 #include "model/generate/talos/schematic.h"
+#include "model/providers/providerkind.h"
 #include "model/yaml/yamlemitter.h"
 
 #include <algorithm>
@@ -60,6 +62,9 @@ QStringList addressSubnets(const Castle &castle, const Machine &machine)
     if (!machine.interfaces.isEmpty()) {
         const QString &network = machine.interfaces.first().network;
         subnets.append(castle.networks.value(network).cidr.toString());
+    } else if (const Group *group = castle.findGroup(machine.groupKey);
+        group && !group->addresses.isEmpty()) { // its provider assigns an address there
+        subnets.append(castle.networks.value(networksOf(castle, *group).first()).cidr.toString());
     }
     if (const auto &vip = castle.cluster.endpoint.vip) {
         const int length = vip->family() == IpAddress::Family::Ipv4 ? 32 : 128;
@@ -81,7 +86,7 @@ void addIpv6(TalosSettings &settings, const Castle &castle, const Machine &machi
     }
 }
 
-/// Data disks are attached as scsi1, scsi2, … in the order of their names.
+/// Data disks are attached in the order of their names.
 void addVolumes(TalosSettings &settings, const Castle &castle, const Machine &machine)
 {
     const auto hasTwin = [&machine](Mebibytes size) {
@@ -89,9 +94,14 @@ void addVolumes(TalosSettings &settings, const Castle &castle, const Machine &ma
             return std::abs(size.count - other.count) < kDiskSizeTolerance.count;
         }) > 1;
     };
+    const QString link = kindAt(castle, machine.host).platform.dataDiskLink;
     for (auto it = machine.dataDisks.cbegin(); it != machine.dataDisks.cend(); ++it) {
-        settings.volumes.append(
-            {it.key(), int(settings.volumes.size()) + 1, it.value(), hasTwin(it.value())});
+        const int slot = int(settings.volumes.size()) + 1;
+        settings.volumes.append({it.key(),
+            slot,
+            it.value(),
+            hasTwin(it.value()),
+            link.isEmpty() ? link : link.arg(slot)});
     }
     if (isStorageMachine(castle, machine)) {
         if (!machine.dataDisks.contains(kLonghornVolume)) {
@@ -153,8 +163,12 @@ TalosSettings talosSettings(
     for (const auto &[registry, url] : castle.cluster.registryMirrors.asKeyValueRange()) {
         settings.registryMirrors.insert(registry, {url});
     }
-    settings.installsOnScsi0 = true;
-    settings.installerImage = installerImage(schematicOf(castle), castle.versions.talos);
+    const TalosPlatform &platform = kindAt(castle, machine.host).platform;
+    if (platform.assignsUuids) {
+        settings.labels.insert(kMachineLabel, machine.id.toString());
+    }
+    settings.installSlot = platform.installDisk;
+    settings.installerImage = installerImage(castle, platform);
     return settings;
 }
 

@@ -15,10 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Where the disk that Talos is to be on is connected: its name is a matter of chance as soon as
-/// there are several.
-const QString kScsi0 = u"*/virtio*/*:0:0:0"_s;
-
 YamlValue kubeletSection(const TalosSettings &settings)
 {
     YamlValue kubelet = YamlValue::mapping({
@@ -58,8 +54,9 @@ YamlValue installSection(const TalosSettings &settings, const TalosContract &con
     }
     if (!settings.installDisk.isEmpty()) {
         install.insert(u"disk"_s, settings.installDisk);
-    } else if (settings.installsOnScsi0) {
-        install.insert(u"diskSelector"_s, YamlValue::mapping({{u"busPath"_s, kScsi0}}));
+    } else if (!settings.installSlot.busPath.isEmpty()) {
+        install.insert(
+            u"diskSelector"_s, YamlValue::mapping({{u"busPath"_s, settings.installSlot.busPath}}));
     }
     insertList(install, u"extraKernelArgs"_s, settings.kernelArguments);
     if (!settings.installerImage.isEmpty()) {

@@ -5,6 +5,7 @@
 #include "model/generate/talos/machineconfig.h"
 #include "model/generate/talos/schematic.h"
 #include "model/generate/talos/talosconfig.h"
+#include "model/providers/providerkind.h"
 
 namespace castello {
 
@@ -19,8 +20,13 @@ Result<QList<GeneratedFile>> generateTalos(const Castle &castle,
     if (!contract) {
         return std::unexpected(contract.error());
     }
-    QList<GeneratedFile> files {
-        {u"talos/schematic.yaml"_s, canonicalText(schematicOf(castle)), Sensitivity::Public}};
+    QList<GeneratedFile> files;
+    for (const ProviderKind *kind : kindsOf(castle)) {
+        files.append({files.isEmpty() ? u"talos/schematic.yaml"_s
+                                      : u"talos/schematic-%1.yaml"_s.arg(kind->type),
+            canonicalText(schematicOf(castle, kind->platform)),
+            Sensitivity::Public});
+    }
     QList<IpAddress> endpoints;
     for (const Machine &machine : machinesOf(castle)) {
         auto config = generateMachineConfig(castle, machine, *contract, secrets, options.extraSans);
@@ -28,7 +34,7 @@ Result<QList<GeneratedFile>> generateTalos(const Castle &castle,
             return std::unexpected(std::move(config).error());
         }
         files.append(*std::move(config));
-        if (machine.role == MachineRole::ControlPlane) {
+        if (machine.role == MachineRole::ControlPlane && !machine.interfaces.isEmpty()) {
             endpoints.append(machine.address());
         }
     }

@@ -36,7 +36,7 @@ YamlValue issuingAuthority(const CertificateAndKey &ca)
 YamlValue installDocument(const TalosSettings &settings)
 {
     const QString disk = settings.installDisk.isEmpty()
-        ? u"disk.bus_path.contains(\"/virtio\") && disk.bus_path.endsWith(\":0:0:0\")"_s
+        ? settings.installSlot.match
         : u"disk.dev_path == \"%1\""_s.arg(settings.installDisk);
     YamlValue installer = YamlValue::mapping();
     if (!settings.installerImage.isEmpty()) {
@@ -246,7 +246,7 @@ QList<YamlValue> machineDocuments(
             {{u"clusterID"_s, secrets.clusterId},
                 {u"clusterSecret"_s, revealed(secrets.clusterSecret)}}),
     };
-    if (settings.installsOnScsi0 || !settings.installDisk.isEmpty()) {
+    if (!settings.installSlot.match.isEmpty() || !settings.installDisk.isEmpty()) {
         documents.append(installDocument(settings));
     }
     if (!settings.sysctls.isEmpty()) {

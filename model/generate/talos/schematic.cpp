@@ -6,7 +6,6 @@
 #include "model/yaml/yamlemitter.h"
 
 #include <QCryptographicHash>
-#include <QRegularExpression>
 
 namespace castello {
 
@@ -79,18 +78,12 @@ YamlValue customizationOf(const Schematic &schematic)
     return value;
 }
 
-QString formatOf(ImagePath way)
-{
-    return way == ImagePath::Iso ? u"iso"_s : u"qcow2"_s;
-}
-
 } // namespace
 
-Schematic schematicOf(const Castle &castle)
+Schematic schematicOf(const Castle &castle, const TalosPlatform &platform)
 {
     Schematic schematic;
-    // The VMs are made with agent=1, which waits for ever without the extension.
-    schematic.officialExtensions = {u"siderolabs/qemu-guest-agent"_s};
+    schematic.officialExtensions = platform.extensions;
     if (castle.components.longhorn) {
         schematic.officialExtensions
             += QStringList {u"siderolabs/iscsi-tools"_s, u"siderolabs/util-linux-tools"_s};
@@ -116,29 +109,10 @@ QString schematicId(const Schematic &schematic)
         QCryptographicHash::hash(canonicalText(schematic), QCryptographicHash::Sha256).toHex());
 }
 
-QString imagePath(const QString &schematic, const QString &talosVersion, ImagePath way)
+QString installerImage(const Castle &castle, const TalosPlatform &platform)
 {
-    return u"/image/%1/%2/nocloud-amd64.%3"_s.arg(schematic, talosVersion, formatOf(way));
-}
-
-QString imageFileName(const Schematic &schematic, const QString &talosVersion, ImagePath way)
-{
-    static const QRegularExpression refused(u"[^A-Za-z0-9._+=-]"_s);
-    return u"talos-%1-%2-nocloud-amd64.%3"_s
-        .arg(talosVersion, schematicId(schematic).first(12), formatOf(way))
-        .replace(refused, u"-"_s);
-}
-
-bool isImageFileName(const QString &fileName)
-{
-    static const QRegularExpression name(
-        u"^talos-[A-Za-z0-9._+=-]+-[0-9a-f]{12}-nocloud-amd64\\.(qcow2|iso)$"_s);
-    return name.match(fileName).hasMatch();
-}
-
-QString installerImage(const Schematic &schematic, const QString &talosVersion)
-{
-    return u"%1/nocloud-installer/%2:%3"_s.arg(kFactory, schematicId(schematic), talosVersion);
+    return u"%1/%2-installer/%3:%4"_s.arg(
+        kFactory, platform.name, schematicId(schematicOf(castle, platform)), castle.versions.talos);
 }
 
 } // namespace castello

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/castle/castle.h"
+#include "model/providers/talosplatform.h"
 #include "model/yaml/yamlvalue.h"
 
 #include <optional>
@@ -41,8 +42,9 @@ struct Schematic
     friend bool operator==(const Schematic &, const Schematic &) = default;
 };
 
-/// What the castle's machines need: the guest agent, and Longhorn's tools when it has Longhorn.
-[[nodiscard]] Schematic schematicOf(const Castle &castle);
+/// What the castle's machines need: the platform's extensions, and Longhorn's tools when it has
+/// Longhorn.
+[[nodiscard]] Schematic schematicOf(const Castle &castle, const TalosPlatform &platform);
 
 /// The text whose hash is the id: Go's YAML, empty members left out.
 [[nodiscard]] QByteArray canonicalText(const Schematic &schematic);
@@ -51,20 +53,8 @@ struct Schematic
 /// differs.
 [[nodiscard]] QString schematicId(const Schematic &schematic);
 
-/// Path of an image below the factory's URL, by schematic id:
-/// `/image/ID/v1.13.9/nocloud-amd64.qcow2`, or `….iso`.
-[[nodiscard]] QString imagePath(
-    const QString &schematic, const QString &talosVersion, ImagePath way = ImagePath::Import);
-
-/// Name of the image on a Proxmox storage: `talos-v1.13.9-0123456789ab-nocloud-amd64.qcow2`, or
-/// `….iso`, only of characters that Proxmox accepts.
-[[nodiscard]] QString imageFileName(
-    const Schematic &schematic, const QString &talosVersion, ImagePath way = ImagePath::Import);
-/// Whether a file on a storage bears such a name: one of ours, of whatever castle.
-[[nodiscard]] bool isImageFileName(const QString &fileName);
-
 /// Reference of the installer that later upgrades start from; of the same platform as the image, or
-/// the machine loses its cloud-init network at the next boot (siderolabs/talos issue 10949).
-[[nodiscard]] QString installerImage(const Schematic &schematic, const QString &talosVersion);
+/// the machine loses its network at the next boot (siderolabs/talos issue 10949).
+[[nodiscard]] QString installerImage(const Castle &castle, const TalosPlatform &platform);
 
 } // namespace castello

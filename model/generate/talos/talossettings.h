@@ -4,6 +4,7 @@
 
 #include "model/castle/castle.h"
 #include "model/net/macaddress.h"
+#include "model/providers/talosplatform.h"
 
 #include <QMap>
 #include <QStringList>
@@ -34,9 +35,10 @@ inline constexpr Mebibytes kDiskSizeTolerance {1024};
 struct VolumeSettings
 {
     QString name;
-    int slot = 0; ///< of its disk: scsi1, scsi2, …; 0 = a folder on the system disk
+    int slot = 0; ///< of its disk: from 1; 0 = a folder on the system disk
     Mebibytes size;
     bool hasTwin = false; ///< another disk of the machine is as large
+    QString link {}; ///< to its disk, see TalosPlatform::dataDiskLink
     friend bool operator==(const VolumeSettings &, const VolumeSettings &) = default;
 };
 
@@ -92,7 +94,7 @@ struct TalosSettings
 
     // Installing from the ISO
     QString installDisk; ///< its device; goes before the slot
-    bool installsOnScsi0 = false;
+    TalosPlatform::InstallDisk installSlot;
     QString installerImage;
     QStringList kernelArguments;
 };

@@ -10,18 +10,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString diskLink(const VolumeSettings &volume)
-{
-    return u"/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_drive-scsi%1"_s.arg(volume.slot);
-}
-
 QString diskSelector(const VolumeSettings &volume)
 {
     QString selector = u"!system_disk && disk.size >= %1u * MiB && disk.size < %2u * MiB"_s
                            .arg(volume.size.count)
                            .arg(volume.size.count + kDiskSizeTolerance.count);
-    if (volume.hasTwin) {
-        selector += u" && \"%1\" in disk.symlinks"_s.arg(diskLink(volume));
+    if (volume.hasTwin && !volume.link.isEmpty()) {
+        selector += u" && \"%1\" in disk.symlinks"_s.arg(volume.link);
     }
     return selector;
 }
@@ -106,7 +101,7 @@ YamlValue diskSection(const TalosSettings &settings)
     for (const VolumeSettings &volume : settings.volumes) {
         if (volume.slot > 0) {
             disks.append(YamlValue::mapping({
-                {u"device"_s, diskLink(volume)},
+                {u"device"_s, volume.link},
                 {u"partitions"_s,
                     YamlValue::sequence(
                         {YamlValue::mapping({{u"mountpoint"_s, u"/var/mnt/"_s + volume.name}})})},
@@ -118,7 +113,7 @@ YamlValue diskSection(const TalosSettings &settings)
 
 QString volumeStatusId(const VolumeSettings &volume, const TalosContract &contract)
 {
-    return contract.hasUserVolumes() ? u"u-"_s + volume.name : diskLink(volume) + u"-1"_s;
+    return contract.hasUserVolumes() ? u"u-"_s + volume.name : volume.link + u"-1"_s;
 }
 
 } // namespace castello

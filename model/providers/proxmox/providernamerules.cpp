@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "model/validate/rules.h"
+#include "model/providers/providerkind.h"
+#include "model/providers/proxmox/proxmoxrules.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -32,7 +33,8 @@ void checkProviderNames(const Castle &castle, Findings &findings)
                           .arg(name));
               }
           };
-    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+    const auto providers = providersOf<ProxmoxSettings>(castle);
+    for (const auto &[key, provider] : providers.asKeyValueRange()) {
         const QStringList path {u"providers"_s, key};
         check(provider.pool, kPool, path + QStringList {u"pool"_s});
         check(provider.diskStorage, kStorage, path + QStringList {u"storage"_s, u"disks"_s});
@@ -44,7 +46,7 @@ void checkProviderNames(const Castle &castle, Findings &findings)
             check(host, kHost, path + QStringList {u"hosts"_s});
         }
     }
-    for (const Group &group : castle.groups) {
+    for (const Group &group : groupsOnProxmox(castle)) {
         for (const HostRef &host : group.hosts) {
             check(host.host, kHost, {u"groups"_s, group.key, u"hosts"_s});
         }

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/providers/providerkind.h"
+#include "model/providers/proxmox/proxmoxrules.h"
 #include "model/validate/quickfixes.h"
-#include "model/validate/rules.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -53,7 +54,7 @@ void refuseBoth(const QStringList &path, const QString &key, Findings &findings)
 }
 
 void checkTemplate(
-    const Castle &castle, const QString &key, const Provider &provider, Findings &findings)
+    const Castle &castle, const QString &key, const ProxmoxSettings &provider, Findings &findings)
 {
     // Source: Proxmox VE API, format dns-name.
     static const QRegularExpression name(uR"(\A[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?\z)"_s);
@@ -88,7 +89,8 @@ void checkTemplate(
 
 void checkTemplates(const Castle &castle, Findings &findings)
 {
-    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+    const auto providers = providersOf<ProxmoxSettings>(castle);
+    for (const auto &[key, provider] : providers.asKeyValueRange()) {
         if (!provider.templateVm.isEmpty()) {
             checkTemplate(castle, key, provider, findings);
         } else if (provider.linkedClone) {

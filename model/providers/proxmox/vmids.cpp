@@ -9,12 +9,12 @@ namespace castello {
 
 namespace {
 
-using Taken = QSet<std::pair<QString, int>>; ///< provider and VMID
+using Taken = QSet<int>;
 
 std::optional<int> firstFree(const Machine &machine, const Taken &taken)
 {
-    for (int vmid = machine.vmids.first; vmid <= machine.vmids.last; ++vmid) {
-        if (!taken.contains({machine.host.provider, vmid})) {
+    for (int vmid = machine.proxmox.vmids.first; vmid <= machine.proxmox.vmids.last; ++vmid) {
+        if (!taken.contains(vmid)) {
             return vmid;
         }
     }
@@ -23,25 +23,29 @@ std::optional<int> firstFree(const Machine &machine, const Taken &taken)
 
 } // namespace
 
-Result<QMap<MachineId, VmPlace>> placeMachines(const PlanDraft &draft)
+Result<void> placeMachines(PlanDraft &draft, const QString &provider)
 {
-    QMap<MachineId, VmPlace> places;
     Taken taken;
-    for (const ObservedVm &vm : draft.world.vms) {
-        taken.insert({vm.host.provider, vm.vmid});
+    for (const ObservedVm &vm : std::as_const(draft.world.vms)) {
+        if (vm.host.provider == provider) {
+            taken.insert(vm.id.toInt());
+        }
     }
     // First who has one, then who gets the preferred one, so that nobody is pushed aside by a
     // machine that has to look for another.
     QList<Machine> searching;
-    for (const Machine &machine : draft.wanted) {
-        const std::pair preferred {machine.host.provider, machine.preferredVmid};
-        if (const ObservedVm *vm = draft.findVm(machine.id)) {
-            const bool returns
-                = draft.isRemade(machine.id) && vm->host.provider == machine.host.provider;
-            places.insert(machine.id, {returns ? machine.host : vm->host, vm->vmid});
-        } else if (machine.vmids.contains(machine.preferredVmid) && !taken.contains(preferred)) {
-            places.insert(machine.id, {machine.host, machine.preferredVmid});
-            taken.insert(preferred);
+    for (const Machine &machine : std::as_const(draft.wanted)) {
+        const ObservedVm *vm = draft.findVm(machine.id);
+        if ((vm != nullptr ? vm->host : machine.host).provider != provider) {
+            continue;
+        }
+        if (vm != nullptr) {
+            const bool returns = draft.isRemade(machine.id) && machine.host.provider == provider;
+            draft.places.insert(machine.id, {returns ? machine.host : vm->host, vm->id});
+        } else if (const int usual = machine.preferredId.toInt();
+            machine.proxmox.vmids.contains(usual) && !taken.contains(usual)) {
+            draft.places.insert(machine.id, {machine.host, machine.preferredId});
+            taken.insert(usual);
         } else {
             searching.append(machine);
         }
@@ -53,14 +57,14 @@ Result<QMap<MachineId, VmPlace>> placeMachines(const PlanDraft &draft)
                 QCoreApplication::translate("castello::Planner",
                     "every VMID from %1 to %2 is taken, so there is none for %3; make “vmids” of "
                     "group “%4” larger")
-                    .arg(machine.vmids.first)
-                    .arg(machine.vmids.last)
+                    .arg(machine.proxmox.vmids.first)
+                    .arg(machine.proxmox.vmids.last)
                     .arg(machine.name, machine.groupKey));
         }
-        places.insert(machine.id, {machine.host, *vmid});
-        taken.insert({machine.host.provider, *vmid});
+        draft.places.insert(machine.id, {machine.host, QString::number(*vmid)});
+        taken.insert(*vmid);
     }
-    return places;
+    return {};
 }
 
 } // namespace castello

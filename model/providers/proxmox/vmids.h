@@ -6,10 +6,11 @@
 
 namespace castello {
 
-/// Where each wanted machine's VM is or shall be. A machine keeps the VM that it has, on whichever
-/// host that is by now; one that is made anew comes to the host that the castle says. A new one
-/// takes its preferred VMID, and where that is taken by any VM the first free one of its group's
-/// range. VMIDs are unique per provider, not per host. Errors: Conflict when a range is full.
-[[nodiscard]] Result<QMap<MachineId, VmPlace>> placeMachines(const PlanDraft &draft);
+/// Sets where each of the provider's wanted machines is or shall be. A machine keeps the VM that it
+/// has, on whichever host that is by now; one that is made anew comes to the host that the castle
+/// says. A new one takes its preferred VMID, and where that is taken by any VM the first free one
+/// of its group's range: VMIDs are unique in a cluster, not on a host. Errors: Conflict when a
+/// range is full.
+[[nodiscard]] Result<void> placeMachines(PlanDraft &draft, const QString &provider);
 
 } // namespace castello

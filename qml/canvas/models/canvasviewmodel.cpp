@@ -3,6 +3,7 @@
 #include "qml/canvas/models/canvasviewmodel.h"
 
 #include "model/edit/gestures.h"
+#include "model/providers/providerkind.h"
 #include "qml/canvas/scene/itemtip.h"
 #include "qml/canvas/scene/scenebuilder.h"
 
@@ -354,6 +355,11 @@ void CanvasViewModel::update()
     if (std::exchange(m_fitsNext, false) || (m_viewport.isFitted() && hasOtherRoom)) {
         zoomToFit();
     }
+}
+
+QString CanvasViewModel::providerTitle()
+{
+    return usualKind().title;
 }
 
 } // namespace castello

@@ -33,6 +33,7 @@ class CanvasViewModel : public QObject
     Q_PROPERTY(QRectF bounds READ bounds NOTIFY linesChanged)
     Q_PROPERTY(bool isEmpty READ isEmpty NOTIFY sceneChanged)
     Q_PROPERTY(bool isReadable READ isReadable NOTIFY sceneChanged)
+    Q_PROPERTY(QString providerTitle READ providerTitle CONSTANT)
     Q_PROPERTY(QList<castello::LegendEntry> legend READ legend NOTIFY statesChanged)
     Q_PROPERTY(bool hasVerticalGuide READ hasVerticalGuide NOTIFY dragged)
     Q_PROPERTY(bool hasHorizontalGuide READ hasHorizontalGuide NOTIFY dragged)
@@ -68,6 +69,7 @@ public:
     /// Where the connections run now.
     [[nodiscard]] QList<Line> lines() const;
 
+    [[nodiscard]] static QString providerTitle();
     [[nodiscard]] QList<LegendEntry> legend() const { return legendOf(m_items.items()); }
 
     [[nodiscard]] bool isDragging() const { return m_drag.isActive(); }

@@ -18,7 +18,7 @@ QStringList searchItems(const QList<CanvasItem> &items, const Castle &castle, co
     QHash<QString, QStringList> numbers; // of machines, by path
     for (const Machine &machine : machinesOf(castle)) {
         QStringList &own = numbers[machinePath(machine.groupKey, machine.name)];
-        own.append(QString::number(machine.preferredVmid));
+        own.append(machine.preferredId);
         for (const MachineInterface &interface : machine.interfaces) {
             own.append(interface.address.toString());
         }

@@ -9,8 +9,8 @@ namespace castello {
 struct Castle;
 
 /// Paths of the items that have the text in their name, in what stands below it, or, machines, in
-/// an address or the VMID that the castle gives them; in the order of the picture. None for an
-/// empty text.
+/// an address or the id of a VM that the castle gives them; in the order of the picture. None for
+/// an empty text.
 [[nodiscard]] QStringList searchItems(
     const QList<CanvasItem> &items, const Castle &castle, const QString &text);
 

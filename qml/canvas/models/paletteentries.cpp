@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/models/paletteentries.h"
 
+#include "model/providers/providerkind.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -29,7 +31,7 @@ QList<PaletteEntry> paletteEntries()
             u"host"_s,
             u"host"_s,
             Text::tr("Host"),
-            Text::tr("A Proxmox server that machines live on."),
+            Text::tr("%1 that machines live on.").arg(usualKind().words().host),
             {440, 160}},
         {PaletteKind::ControlPlanes,
             u"controlPlanes"_s,
@@ -48,7 +50,7 @@ QList<PaletteEntry> paletteEntries()
             u"network"_s,
             u"network"_s,
             Text::tr("Network"),
-            Text::tr("Addresses for machines, and the bridge that they are on."),
+            Text::tr("Addresses for machines, and how they reach the outside."),
             {440, 28}},
         {PaletteKind::Longhorn,
             u"longhorn"_s,

@@ -73,8 +73,8 @@ HostShares sharesOf(const SceneInput &input, const HostDrawing &drawing)
         }
     }
     const auto &world = input.live.world();
-    if (world && drawing.host && world->capacities.contains(*drawing.host)) {
-        const HostCapacity &capacity = world->capacities.value(*drawing.host);
+    if (world && drawing.host && world->world.hosts.contains(*drawing.host)) {
+        const HostCapacity &capacity = world->world.hosts.value(*drawing.host);
         shares.cores.total = capacity.cores;
         shares.cores.used = capacity.usedCores;
         shares.memory.total = capacity.memory.count;

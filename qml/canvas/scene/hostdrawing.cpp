@@ -93,7 +93,7 @@ private:
             machine.name = it->name;
             machine.groupKey = it->name.section(u'-', 0, -2);
             machine.host = it->host;
-            machine.preferredVmid = it->vmid;
+            machine.preferredId = it->id;
             machine.cores = it->cores;
             machine.memory = it->memory;
             ItemState state = m_input.live.stateOf(machine.id);

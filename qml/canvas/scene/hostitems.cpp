@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/hostitems.h"
 
+#include "model/providers/providerkind.h"
 #include "qml/canvas/scene/hostcapacity.h"
 #include "qml/canvas/scene/scenemetrics.h"
 
@@ -35,13 +36,13 @@ CanvasItem hostItem(const SceneInput &input, const HostDrawing &drawing, const Q
     item.icon = u"host"_s;
     item.kindName = Text::tr("Host");
     item.title = drawing.host->host;
-    item.badges = {Text::tr("Proxmox node")};
+    item.badges = {kindAt(input.castle, *drawing.host).words().host};
     if (drawing.groups.isEmpty()) {
         item.lines = {Text::tr("Drop control planes or workers here")};
     }
     const auto &world = input.live.world();
-    if (world && world->capacities.contains(*drawing.host)) {
-        const bool isOnline = world->capacities.value(*drawing.host).isOnline;
+    if (world && world->world.hosts.contains(*drawing.host)) {
+        const bool isOnline = world->world.hosts.value(*drawing.host).isOnline;
         item.state = isOnline ? ItemState::Running : ItemState::Stopped;
     }
     item.capacity = capacityOf(input, drawing);
@@ -108,7 +109,7 @@ QStringList machineLines(const MachineDrawing &drawing)
     QStringList lines;
     if (machine.interfaces.isEmpty()) {
         lines.append(drawing.state == ItemState::Leaving || drawing.state == ItemState::Gone
-                ? Text::tr("VM %1").arg(machine.preferredVmid)
+                ? Text::tr("VM %1").arg(machine.preferredId)
                 : Text::tr("no network"));
     } else {
         lines.append(machine.address().toString());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/networkitems.h"
 
+#include "model/providers/providerkind.h"
 #include "qml/canvas/scene/automaticlayout.h"
 #include "qml/canvas/scene/scenemetrics.h"
 
@@ -30,22 +31,22 @@ QString shortAddress(const IpAddress &address, const Cidr &network)
     return isShort ? u'.' + text.section(u'.', -1) : text;
 }
 
-/// “gateway .1 · bridge vmbr0”
+/// Its gateway, and what the providers call it.
 QString networkLine(const Castle &castle, const QString &key, const Network &network)
 {
     QStringList parts;
     if (network.gateway) {
         parts.append(Text::tr("gateway %1").arg(shortAddress(*network.gateway, network.cidr)));
     }
-    QStringList bridges;
-    for (const Provider &provider : castle.providers) {
-        if (const QString bridge = provider.bridges.value(key); !bridge.isEmpty()) {
-            bridges.append(bridge);
+    QMap<QString, QStringList> names; // by what such a name is
+    for (const ProviderSettings &provider : castle.providers) {
+        if (const QString name = networkAt(provider, key); !name.isEmpty()) {
+            names[kindOf(provider).words().network].append(name);
         }
     }
-    bridges.removeDuplicates();
-    if (!bridges.isEmpty()) {
-        parts.append(Text::tr("bridge %1").arg(bridges.join(u", ")));
+    for (auto [phrase, list] : names.asKeyValueRange()) {
+        list.removeDuplicates();
+        parts.append(phrase.arg(list.join(u", ")));
     }
     return parts.join(u" · ");
 }

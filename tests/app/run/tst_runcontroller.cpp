@@ -171,7 +171,7 @@ void TestRunController::deploysScalesAndDestroys()
     QCOMPARE(countIn(ItemState::Running), 6);
     QVERIFY(m_workspace->live.plan()->isEmpty() && m_workspace->live.isPlanCurrent());
     const HostCapacity capacity
-        = m_workspace->live.world()->capacities.value({u"home"_s, u"pve"_s});
+        = m_workspace->live.world()->world.hosts.value({u"home"_s, u"pve"_s});
     QVERIFY(capacity.cores > 0 && capacity.memory.count > 0 && capacity.disk.count > 0);
     QVERIFY(!m_workspace->run.hasUnfinishedRun());
 

@@ -111,13 +111,13 @@ bool isPlace(QAccessible::Role role)
 }
 
 /// What was found, by object name, and what is wrong with it.
-struct Findings
+struct Audit
 {
     QHash<QString, QAccessibleInterface *> objects;
     QStringList faults;
 };
 
-void look(QAccessibleInterface *object, Findings &findings)
+void look(QAccessibleInterface *object, Audit &findings)
 {
     if (object == nullptr || !object->isValid()) {
         return;
@@ -214,7 +214,7 @@ void TestAccessibility::cleanup()
 void TestAccessibility::check(QWidget *widget)
 {
     QTRY_VERIFY(!widget->visibleRegion().isEmpty());
-    Findings findings;
+    Audit findings;
     look(QAccessible::queryAccessibleInterface(widget), findings);
     QVERIFY(findings.objects.size() > 1);
     QVERIFY2(findings.faults.isEmpty(), qPrintable(u'\n' + findings.faults.join(u'\n')));
@@ -357,7 +357,7 @@ void TestAccessibility::everyItemOfTheCastleIsOnTheCanvas()
         QVERIFY2(drawing->items()->find(machinePath(machine.groupKey, machine.name)),
             qPrintable(machine.name));
     }
-    Findings findings;
+    Audit findings;
     for (const CanvasItem &item : drawing->items()->items()) {
         m_window->workspace()->selection.select(item.path);
         look(QAccessible::queryAccessibleInterface(m_window.get()), findings);
@@ -385,7 +385,7 @@ void TestAccessibility::severalItemsAreSaidToBeChosen()
     m_window->actionRegistry()->action(u"view.fit"_s)->trigger();
     const QStringList chosen {u"groups.worker"_s, u"networks.lan"_s};
     m_window->workspace()->selection.set(chosen);
-    Findings findings;
+    Audit findings;
     look(QAccessible::queryAccessibleInterface(m_window.get()), findings);
     int count = 0;
     for (const CanvasItem &item :

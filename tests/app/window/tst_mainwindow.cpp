@@ -7,6 +7,7 @@
 #include "app/window/settings/shortcutmodel.h"
 #include "app/window/workbench.h"
 #include "qml/theme/theme.h"
+#include "tests/support/contrast.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
 #include "tests/support/windowstage.h"
@@ -135,8 +136,8 @@ void TestMainWindow::deployIsSeenInTheMenuToo()
     for (const Theme::Scheme scheme : {Theme::Scheme::Light, Theme::Scheme::Dark}) {
         Theme::instance()->setScheme(scheme);
         const Palette &palette = Theme::instance()->palette();
-        QVERIFY(contrastRatio(colorOf(deploy->icon()), palette.surface) >= 3);
-        QVERIFY(contrastRatio(colorOf(button->icon()), palette.accent) >= 3);
+        QVERIFY(test::contrastRatio(colorOf(deploy->icon()), palette.surface) >= 3);
+        QVERIFY(test::contrastRatio(colorOf(button->icon()), palette.accent) >= 3);
     }
     Theme::instance()->setScheme(Theme::Scheme::System);
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/theme/palette.h"
+#include "tests/support/contrast.h"
 
 #include <QTest>
 
@@ -55,7 +56,7 @@ void TestPalette::textsCanBeRead()
 {
     QFETCH(const QColor, text);
     QFETCH(const QColor, ground);
-    const double ratio = contrastRatio(text, ground);
+    const double ratio = test::contrastRatio(text, ground);
     QVERIFY2(ratio >= 4.5,
         qPrintable(u"%1 on %2 has only %3:1"_s.arg(text.name(), ground.name()).arg(ratio)));
 }
@@ -75,7 +76,7 @@ void TestPalette::thePointersOutlineCanBeSeen()
 {
     QFETCH(const QColor, line);
     QFETCH(const QColor, ground);
-    QVERIFY(contrastRatio(line, ground) >= 3);
+    QVERIFY(test::contrastRatio(line, ground) >= 3);
 }
 
 // Their grounds are of different colours, not of two reds.

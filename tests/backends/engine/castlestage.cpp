@@ -2,62 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/backends/engine/castlestage.h"
 
-#include "backends/lab/client/labpaths.h"
-#include "backends/lab/guests/flux/fluxrelease.h"
-#include "backends/secrets/age/agekeys.h"
-#include "backends/secrets/pki/talosbundle.h"
-#include "backends/secrets/sops/bundlefile.h"
-#include "model/generate/flux/generateflux.h"
-#include "model/plan/ownership.h"
-#include "tests/backends/engine/guestnetwork.h"
-#include "tests/support/factorytransport.h"
-#include "tests/support/files.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "tests/backends/engine/guestwire.h"
+#include "tests/support/proxmoxover.h"
 
-#include <QDateTime>
-#include <QDir>
-#include <QDirIterator>
-#include <QFile>
+#include <QJsonArray>
 #include <QRegularExpression>
 
 namespace castello::test {
 
 using namespace Qt::StringLiterals;
+
 using namespace std::chrono_literals;
 
 namespace {
 
-constexpr lab::Scheduler::Time kBeginning {std::chrono::milliseconds {1'795'368'000'000}};
-const QUuid kCastleId(u"0b5c1c7e-6f7a-4f0e-9d65-3a1f2b9c8d7e"_s);
-const QString kBundle = u"infrastructure/talos/secrets.sops.yaml"_s;
 const QByteArray kToken = "secret";
-
-/// Making them takes a second, most of it for one long key.
-struct OperatorsSecrets
-{
-    Secret identity;
-    SecretsBundle bundle;
-};
-
-const OperatorsSecrets &operatorsSecrets()
-{
-    static const OperatorsSecrets made {AgeIdentity::create().value().toText(),
-        createSecretsBundle(QDateTime::currentDateTimeUtc().addSecs(-3600)).value()};
-    return made;
-}
-
-class HastyClock : public VirtualClock
-{
-public:
-    using VirtualClock::VirtualClock;
-    [[nodiscard]] Async<void> sleepFor(
-        std::chrono::milliseconds duration, std::stop_token stop) const override
-    {
-        constexpr auto kMoment = 50ms;
-        constexpr auto kLongestPause = 10s; // deadlines are longer
-        return VirtualClock::sleepFor(
-            duration <= kLongestPause ? std::min(duration, kMoment) : duration, std::move(stop));
-    }
-};
 
 void furnish(lab::World &world, const Castle &castle)
 {
@@ -65,7 +25,8 @@ void furnish(lab::World &world, const Castle &castle)
     for (const HostRef &host : castle.hosts()) {
         hosts << QJsonObject {{u"name"_s, host.host}};
     }
-    for (const Provider &provider : castle.providers) {
+    for (const ProviderSettings &given : castle.providers) {
+        const ProxmoxSettings provider = proxmoxOf(given);
         const QJsonArray storages {QJsonObject {{u"name"_s, provider.diskStorage},
                                        {u"content"_s, QJsonArray {u"images"_s}}},
             QJsonObject {{u"name"_s, provider.imageStorage},
@@ -79,152 +40,37 @@ void furnish(lab::World &world, const Castle &castle)
     }
 }
 
-Async<StageOutcome> planAndRun(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, std::stop_token stop)
-{
-    StageOutcome outcome;
-    const auto journal = takeJournal(*site);
-    if (!journal) {
-        co_return std::unexpected(journal.error());
-    }
-    CASTELLO_CO_TRY(planned, observeAndPlan(site, purpose, stop));
-    outcome.plan = planned.plan;
-    const auto listen = [&outcome, clock = site->clock](const RunEvent &event) {
-        outcome.said.append({clock->now(), event.error ? event.error->toString() : event.message});
-        if (event.state != StepState::Running) {
-            outcome.times.insert(event.step, event.elapsed);
-            outcome.words << event.step + u": "_s
-                    + (event.error ? event.error->toString() : event.message);
-        }
-    };
-    const auto begun = site->clock->now();
-    CASTELLO_CO_TRY(run, carryOut(site, *journal, outcome.plan, listen, stop));
-    outcome.run = run;
-    outcome.took
-        = std::chrono::duration_cast<std::chrono::milliseconds>(site->clock->now() - begun);
-    co_return outcome;
-}
-
 } // namespace
 
 CastleStage::CastleStage(Castle wanted)
-    : m_folder(quickFolder())
-    , universe(kBeginning, m_folder.filePath(u"git"_s))
-    , castle(std::move(wanted))
+    : Stage(std::move(wanted))
 {
-    castle.id = kCastleId;
-    castle.gitops = {};
     universe.world.access.addToken(lab::labToken(), Secret(kToken));
     furnish(universe.world, castle);
-    const OperatorsSecrets &secrets = operatorsSecrets();
-    m_keys->entries.insert(kOperatorIdentityName, secrets.identity);
-    const QString path = m_folder.filePath(kBundle);
-    QDir().mkpath(QFileInfo(path).path());
-    const auto written = createBundleFile(path,
-        secrets.bundle,
-        {AgeIdentity::parse(secrets.identity).value().recipient()},
-        QDateTime::currentDateTimeUtc());
-    Q_ASSERT(written);
 }
 
-std::shared_ptr<Site> CastleStage::open()
+void CastleStage::connect(const std::shared_ptr<Site> &site, GuestWire &wire)
 {
-    const auto passes = [this](const QString &call) { return fate ? fate(call) : Fate::Answered; };
-    const auto tells = [this](const QString &call) {
-        if (arrived) {
-            arrived(call);
-        }
-    };
     const auto nameOf = [](const HttpRequest &request) {
         return QString::fromLatin1(request.method + ' ' + request.target);
     };
-    auto site = std::make_shared<Site>();
-    site->castle = castle;
-    site->castleId = kCastleId;
-    site->isLab = true; // secrets are encrypted for whoever the key store knows
-    site->machines = machinesOf(castle);
-    site->contract = TalosContract::find(castle.versions.contract).value();
-    site->filesFolder = m_folder.filePath(u"infrastructure"_s);
-    site->stateFolder = m_folder.filePath(journal);
-    site->imageFolder = m_folder.filePath(u"images"_s);
-    site->clock = isHasty ? std::make_shared<HastyClock>(universe.scheduler)
-                          : std::make_shared<VirtualClock>(universe.scheduler);
-    site->keys = m_keys;
-    site->dnsToken = Secret("(rehearsal)");
-    site->network = std::make_shared<GuestNetwork>(std::make_shared<const GuestWire>(
-        GuestWire {universe.scheduler, universe.guests, passes, tells}));
-    site->factory.emplace(ImageFactory::defaultUrl(),
-        std::make_shared<const FactoryTransport>(
-            [this](const lab::ApiRequest &request) { return universe.factory.handle(request); }),
-        std::make_shared<const DirectAddressMap>());
-    if (const auto &kept = castle.gitops.infrastructure) {
-        (void)universe.git.addRepository(kept->remote);
-        site->infrastructure = WorkTree {site->filesFolder,
-            {labRepositoryPath(m_folder.filePath(u"git"_s), kept->remote), kept->branch, {}}};
-    }
-    if (hasFlux(castle)) {
-        const GitRepository &workloads = *castle.gitops.workloads;
-        (void)universe.git.addRepository(workloads.remote);
-        site->workloads = GitCopy {m_folder.filePath(u"copy"_s),
-            {labRepositoryPath(m_folder.filePath(u"git"_s), workloads.remote),
-                workloads.branch,
-                {}}};
-        site->fluxFolder = m_folder.filePath(u"flux"_s);
-        site->fluxReleases.emplace(QUrl(u"https://releases/flux"_s),
-            std::make_shared<const FactoryTransport>(lab::serveFluxRelease),
-            std::make_shared<const DirectAddressMap>());
-    }
     const auto transport = std::make_shared<const LabTransport>(
         std::make_shared<LabTransport::Wire>(LabTransport::Wire {universe.scheduler,
             universe.api,
             [] { return 5ms; },
-            [passes, nameOf](const HttpRequest &request) { return passes(nameOf(request)); },
-            [tells, nameOf](const HttpRequest &request) { tells(nameOf(request)); }}));
-    ProxmoxConnection connection;
-    connection.credentials = Secret("castello@pve!lab=" + kToken);
+            [passes = wire.fate, nameOf](
+                const HttpRequest &request) { return passes(nameOf(request)); },
+            [tells = wire.arrived, nameOf](
+                const HttpRequest &request) { tells(nameOf(request)); }}));
     for (const QString &provider : castle.providers.keys()) {
         site->providers.insert(provider,
-            std::make_shared<const ProxmoxClient>(
-                ProxmoxClient::create(provider, connection, transport).value()));
-    }
-    return site;
-}
-
-std::optional<Result<StageOutcome>> CastleStage::run(Plan::Purpose purpose, std::stop_token stop)
-{
-    return runInVirtualTime(universe.scheduler, planAndRun(open(), purpose, std::move(stop)));
-}
-
-std::optional<Result<PlannedWorld>> CastleStage::plan(Plan::Purpose purpose)
-{
-    return runInVirtualTime(universe.scheduler, observeAndPlan(open(), purpose, {}));
-}
-
-CastleStage::Files CastleStage::files() const
-{
-    Files files;
-    QDirIterator paths(m_folder.path(), QDir::Files, QDirIterator::Subdirectories);
-    while (paths.hasNext()) {
-        QFile file(paths.next());
-        if (!file.fileName().endsWith(u".lock") && file.open(QIODevice::ReadOnly)) {
-            files.insert(QDir(m_folder.path()).relativeFilePath(file.fileName()), file.readAll());
-        }
-    }
-    return files;
-}
-
-void CastleStage::restore(const Files &files)
-{
-    for (const QString &path : this->files().keys()) {
-        QFile::remove(m_folder.filePath(path));
-    }
-    for (const auto &[path, content] : files.asKeyValueRange()) {
-        const QString whole = m_folder.filePath(path);
-        QDir().mkpath(QFileInfo(whole).path());
-        QFile file(whole);
-        if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()) {
-            qFatal("%s cannot be written", qPrintable(whole));
-        }
+            proxmoxOver(transport,
+                castle,
+                site->clock,
+                provider,
+                site->factory,
+                pathOf(u"images"_s),
+                Secret("castello@pve!lab=" + kToken)));
     }
 }
 

@@ -261,17 +261,6 @@ public:
             },
             stop));
     }
-    Async<void> reset(bool graceful, bool reboot, std::stop_token stop) const override
-    {
-        return ask<void>(
-            MachineMethod::Reset,
-            Effect::Changes,
-            u"Reset"_s,
-            [graceful, reboot](GuestPark &park, lab::TalosMachine &machine) {
-                return lab::reset(park, machine, graceful, {.reboots = reboot});
-            },
-            stop);
-    }
 
     Async<void> wipeEphemeral(std::stop_token stop) const override
     {

@@ -10,8 +10,9 @@ using namespace Qt::StringLiterals;
 
 const lab::Endpoint *GuestWire::find(const SocketAddress &address) const
 {
-    const auto it = std::ranges::find_if(park.endpoints(), [&address](const lab::Endpoint &open) {
-        return open.address.toString() == address.host && open.port == address.port;
+    const QString host = route ? route(address.host) : address.host;
+    const auto it = std::ranges::find_if(park.endpoints(), [&](const lab::Endpoint &open) {
+        return open.address.toString() == host && open.port == address.port;
     });
     return it == park.endpoints().cend() ? nullptr : &*it;
 }

@@ -20,6 +20,9 @@ struct GuestWire
     std::function<Fate(const QString &)> fate;
     std::function<void(const QString &)> arrived; ///< right before it is carried out
 
+    /// From the name or address that is dialled to that of a guest; none = they are the same.
+    std::function<QString(const QString &)> route {};
+
     /// Who listens there; null = nobody.
     [[nodiscard]] const lab::Endpoint *find(const SocketAddress &address) const;
     [[nodiscard]] static Error lost(const QString &call, Effect effect);

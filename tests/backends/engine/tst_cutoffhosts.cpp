@@ -57,14 +57,15 @@ void TestCutOffHosts::init()
 
 ObservedWorld TestCutOffHosts::look()
 {
-    const auto site = m_stage->open();
     lab::Scheduler &scheduler = m_stage->universe.scheduler;
-    auto seen = runInVirtualTime(scheduler, observeWorld(site, {}));
-    if (!seen || !*seen
-        || !runInVirtualTime(scheduler, observeCutOffHosts(site, &**seen, {})).value()) {
+    const auto seen = runInVirtualTime(scheduler, observe(m_stage->open(), {}, {}));
+    if (!seen || !*seen) {
         return {};
     }
-    return **seen;
+    const ClusterPointer cluster = **seen;
+    const auto looked
+        = runInVirtualTime(scheduler, observeCutOffHosts(cluster, &cluster->world, {}));
+    return looked && *looked ? cluster->world : ObservedWorld();
 }
 
 void TestCutOffHosts::nothingIsMadeTwice_data()
@@ -99,7 +100,7 @@ void TestCutOffHosts::whatRunsOnIsNotTakenForGone()
     m_stage->universe.scheduler.advance(10min);
     m_stage->castle.groups[1].overrides[2].absent = true;
     const ObservedWorld seen = look();
-    const auto worker = std::ranges::find(seen.vms, 421, &ObservedVm::vmid);
+    const auto worker = std::ranges::find(seen.vms, u"421"_s, &ObservedVm::id);
     QVERIFY(worker != seen.vms.cend() && worker->isRunning && !worker->trouble.isEmpty());
     const MachineId id {QUuid(seen.kubernetesNodes.value(u"worker-2"_s))};
     QVERIFY(seen.machines.value(id).isReady);

@@ -4,6 +4,7 @@
 // does no more than that, and etcd decides all the while.
 #include "backends/lab/core/operations/outage.h"
 #include "model/plan/diagnosis.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
 
@@ -150,8 +151,8 @@ void TestIncidents::poolAndVmidsAreOthersByNow()
     if (!deploy()) {
         return;
     }
-    m_stage->castle.providers[u"home"_s].pool = u"another"_s;
-    m_stage->castle.groups[1].vmids = {5000, 5100};
+    proxmoxOf(m_stage->castle.providers[u"home"_s]).pool = u"another"_s;
+    m_stage->castle.groups[1].proxmox.vmids = {5000, 5100};
     const auto destroyed = m_stage->run(Plan::Purpose::Destroy);
     QVERIFY(destroyed && *destroyed && (*destroyed)->isComplete());
     QCOMPARE(m_stage->universe.world.vms.size(), 0U);

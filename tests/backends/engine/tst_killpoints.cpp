@@ -7,6 +7,7 @@
 // every one; with CASTELLO_MOMENT=N only the Nth, told in full. In some rows Proxmox's HA manager
 // has the VMs: it goes on with what the dead application asked it for.
 #include "tests/backends/engine/castlestage.h"
+#include "tests/backends/engine/moment.h"
 #include "tests/support/castlebuilder.h"
 
 #include <QRandomGenerator>
@@ -19,35 +20,11 @@ using namespace std::chrono_literals;
 
 namespace {
 
-const QString kJournal = u"journal/journal.jsonl"_s;
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 constexpr int kStride = 3; ///< between two moments, in a run that does not take every one
 #else
 constexpr int kStride = 1;
 #endif
-
-enum class Blow {
-    DeathBeforeCall,
-    DeathAfterCall, ///< it is carried out, and nobody is there to hear of it
-    DeathBeforeLine, ///< of the journal
-    NeverSent,
-    RequestLost,
-    AnswerLost,
-};
-
-bool isDeath(Blow blow)
-{
-    return blow == Blow::DeathBeforeCall || blow == Blow::DeathAfterCall
-        || blow == Blow::DeathBeforeLine;
-}
-
-/// One after the other, what a castle goes through.
-struct Chapter
-{
-    QString name;
-    std::function<void(Castle &)> edit;
-    Plan::Purpose purpose = Plan::Purpose::Deploy;
-};
 
 const QList<Chapter> &chapters()
 {
@@ -61,107 +38,6 @@ const QList<Chapter> &chapters()
     };
     return all;
 }
-
-/// What is to come true in one run, and whether it has.
-class Moment
-{
-public:
-    Moment(CastleStage &stage, Blow blow, int nth)
-        : m_stage(stage)
-        , m_blow(blow)
-        , m_nth(nth)
-    {
-        stage.fate = [this](const QString &call) { return decide(call); };
-        stage.arrived = [this](const QString &call) { follow(call); };
-    }
-    Moment(const Moment &) = delete;
-    Moment &operator=(const Moment &) = delete;
-    ~Moment()
-    {
-        m_stage.fate = {};
-        m_stage.arrived = {};
-    }
-
-    [[nodiscard]] std::stop_token stop() const { return m_stop.get_token(); }
-    [[nodiscard]] bool hasCome() const { return !m_what.isEmpty(); }
-    [[nodiscard]] QString what() const { return m_what; }
-
-    /// Leaves on the computer what the dead application left there.
-    void settle()
-    {
-        if (m_remains) {
-            m_stage.restore(*m_remains);
-        }
-    }
-
-private:
-    Fate decide(const QString &call)
-    {
-        if (m_remains) {
-            return Fate::NeverSent; // there is no application any more
-        }
-        if (m_blow == Blow::DeathBeforeLine) {
-            countLines(call);
-            return m_remains ? Fate::NeverSent : Fate::Answered;
-        }
-        if (m_blow == Blow::DeathAfterCall || ++m_count != m_nth) {
-            return Fate::Answered;
-        }
-        m_what = call;
-        switch (m_blow) {
-        case Blow::RequestLost:
-            return Fate::RequestLost;
-        case Blow::AnswerLost:
-            return Fate::AnswerLost;
-        case Blow::DeathBeforeCall:
-            die(0);
-            return Fate::NeverSent;
-        default:
-            return Fate::NeverSent;
-        }
-    }
-
-    void follow(const QString &call)
-    {
-        if (m_blow == Blow::DeathAfterCall && !m_remains && ++m_count == m_nth) {
-            m_what = call;
-            die(0);
-        }
-    }
-
-    /// The world only hears of calls: a line that was written since the last one might as well not
-    /// have been.
-    void countLines(const QString &call)
-    {
-        const qsizetype lines = m_stage.files().value(kJournal).count('\n');
-        const qsizetype unwritten = lines - m_nth + 1;
-        if (lines >= m_nth && unwritten <= lines - m_linesBefore) {
-            m_what = u"line %1, before %2"_s.arg(m_nth).arg(call);
-            die(unwritten);
-        }
-        m_linesBefore = lines;
-    }
-
-    void die(qsizetype unwrittenLines)
-    {
-        CastleStage::Files remains = m_stage.files();
-        QByteArray &journal = remains[kJournal];
-        for (; unwrittenLines > 0; --unwrittenLines) {
-            journal.truncate(journal.lastIndexOf('\n', -2) + 1);
-        }
-        m_remains = remains;
-        m_stage.universe.scheduler.after(0ms, [stop = m_stop]() mutable { stop.request_stop(); });
-    }
-
-    CastleStage &m_stage;
-    Blow m_blow;
-    int m_nth;
-    int m_count = 0;
-    qsizetype m_linesBefore = 0;
-    QString m_what;
-    std::stop_source m_stop;
-    std::optional<CastleStage::Files> m_remains; ///< set = the application is dead
-};
 
 Castle sixMachines()
 {

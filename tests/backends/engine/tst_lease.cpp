@@ -136,17 +136,18 @@ void TestLease::aLongPauseEndsWhereAnotherTookOver()
     const auto await = [this](Async<void> task) {
         return runInVirtualTime(m_stage->universe.scheduler, std::move(task)).value();
     };
-    QVERIFY(runInVirtualTime(m_stage->universe.scheduler, observeWorld(site, {})).value());
-    QVERIFY(await(takeLease(site, plan, {})));
+    const auto look = [this](const SitePointer &where) {
+        return runInVirtualTime(m_stage->universe.scheduler, observe(where, {}, {}))->value();
+    };
+    const ClusterPointer cluster = look(site);
+    QVERIFY(await(takeLease(cluster, plan, {})));
     m_stage->universe.scheduler.advance(2h);
-    QVERIFY(await(keepLease(site, {}))); // nobody came: it is ours again
+    QVERIFY(await(keepLease(cluster, {}))); // nobody came: it is ours again
 
     m_stage->universe.scheduler.advance(2h);
     m_stage->journal = kOther;
-    const auto other = m_stage->open();
-    QVERIFY(runInVirtualTime(m_stage->universe.scheduler, observeWorld(other, {})).value());
-    QVERIFY(await(takeLease(other, plan, {})));
-    QCOMPARE(await(keepLease(site, {})).error().code, ErrorCode::Conflict);
+    QVERIFY(await(takeLease(look(m_stage->open()), plan, {})));
+    QCOMPARE(await(keepLease(cluster, {})).error().code, ErrorCode::Conflict);
 }
 
 QTEST_GUILESS_MAIN(TestLease)

@@ -125,20 +125,18 @@ void TestLostControlPlanes::aClusterWithoutControlPlanesComesBackFromItsSnapshot
     const auto carryOut = [&stage](auto task) {
         return runInVirtualTime(stage.universe.scheduler, std::move(task))->value();
     };
-    const auto site = stage.open();
-    (void)carryOut(observeWorld(site, {}));
-    (void)carryOut(backUpEtcd(site, {}, [](const QString &, qint64) { }, {}));
+    const ClusterPointer cluster = carryOut(observe(stage.open(), {}, {}));
+    (void)carryOut(backUpEtcd(cluster, {}, [](const QString &, qint64) { }, {}));
     for (const int vmid : {400, 401, 402}) {
         stage.universe.world.removeVm(vmid);
     }
     const auto refused = stage.run(Plan::Purpose::Deploy);
     QVERIFY2(wordsOf(refused).contains(u"castello recover FILE"), qPrintable(wordsOf(refused)));
     QCOMPARE(stage.universe.guests.bootstrapCount(), 1);
-    const auto recovering = stage.open();
-    const EtcdRecovery recovery = carryOut(proposeRecovery(recovering, {}, {}));
+    const EtcdRecovery recovery = carryOut(proposeRecovery(stage.open(), {}, {}));
     QVERIFY(!recovery.snapshot.isEmpty());
     const auto recovered = runInVirtualTime(
-        stage.universe.scheduler, recoverEtcd(recovering, recovery, [](const QString &) { }, {}));
+        stage.universe.scheduler, recoverEtcd(recovery, [](const QString &) { }, {}));
     QVERIFY(recovered && *recovered);
     const auto outcome = stage.run(Plan::Purpose::Deploy);
     QVERIFY2(isComplete(outcome), qPrintable(wordsOf(outcome)));
@@ -156,7 +154,7 @@ void TestLostControlPlanes::whoWasAwayDuringARecoveryCanBeTakenOut()
     const auto recovery = runInVirtualTime(stage.universe.scheduler, proposeRecovery(site, {}, {}));
     QVERIFY(recovery && *recovery);
     const auto recovered = runInVirtualTime(
-        stage.universe.scheduler, recoverEtcd(site, **recovery, [](const QString &) { }, {}));
+        stage.universe.scheduler, recoverEtcd(**recovery, [](const QString &) { }, {}));
     QVERIFY(recovered && *recovered);
     stage.universe.scheduler.advance(3h);
     stage.castle.groups[0].overrides[2].absent = true;

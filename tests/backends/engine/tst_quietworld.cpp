@@ -5,6 +5,7 @@
 #include "backends/engine/observer.h"
 #include "backends/lab/core/operations/vmconfig.h"
 #include "model/plan/drift.h"
+#include "model/plan/providerplanner.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
 
@@ -73,15 +74,17 @@ void TestQuietWorld::staysQuiet()
     const auto site = m_stage->open();
     std::optional<ObservedWorld> world;
     for (int i = 0; i < kLooks; ++i) {
-        auto seen = runInVirtualTime(m_stage->universe.scheduler, observeAgain(site, world, {}));
+        auto seen = runInVirtualTime(m_stage->universe.scheduler, observe(site, world, {}));
         QVERIFY(seen && *seen);
-        world = **std::move(seen);
+        const ClusterPointer cluster = **seen;
+        world = cluster->world;
         const Ownership ownership
             = classifyOwnership(site->castleId, site->castle.name, world->vms);
         QCOMPARE(ownership.ours.size(), 6);
         QVERIFY(ownership.disputed.isEmpty());
-        for (const Machine &machine : std::as_const(site->machines)) {
-            const QList<AttributeChange> drift = driftOf(machine, ownership.ours.value(machine.id));
+        for (const Machine &machine : std::as_const(cluster->machines)) {
+            const QList<AttributeChange> drift
+                = usualKind().planner.driftOf(machine, ownership.ours.value(machine.id));
             QVERIFY2(drift.isEmpty(), qPrintable(drift.value(0).attribute));
             QVERIFY(world->machines.value(machine.id).isReady);
         }

@@ -60,7 +60,7 @@ void TestSameProcessor::settlesAfterOneDeploy()
     QFETCH(QString, asked);
     QFETCH(QString, written);
     Castle castle = CastleBuilder().controlPlanes(1).workers(0).castle();
-    castle.groups.first().cpuType = asked;
+    castle.groups.first().proxmox.cpuType = asked;
     CastleStage stage(castle);
     deploy(stage);
     if (QTest::currentTestFailed()) {
@@ -80,7 +80,7 @@ void TestSameProcessor::aUsersCastleSettles()
     CASTELLO_NEED_SHARED(path, "field/small/04-cputype-with-flags.castle.yaml");
     const CastleDocument document = CastleDocument::fromText(contentOf(path));
     QVERIFY(document.castle().has_value());
-    QVERIFY(document.castle()->groups.first().cpuType.contains(u"flags="_s));
+    QVERIFY(document.castle()->groups.first().proxmox.cpuType.contains(u"flags="_s));
     CastleStage stage(*document.castle());
     deploy(stage);
     QCOMPARE(left(stage), QString());

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // Machines with a card in each of their networks.
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
 
@@ -27,7 +28,7 @@ void connectWorkers(Castle &castle, const QString &name, int vlan)
     network.cidr = parsed<Cidr>(u"10.%1.0.0/24"_s.arg(vlan));
     network.vlan = vlan;
     castle.networks.insert(name, network);
-    castle.providers.first().bridges.insert(name, u"vmbr0"_s);
+    proxmoxOf(castle.providers.first()).bridges.insert(name, u"vmbr0"_s);
     castle.groups.last().addresses.insert(
         name, parsed<AddressRange>(u"10.%1.0.10-10.%1.0.40"_s.arg(vlan)));
 }

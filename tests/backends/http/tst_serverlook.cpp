@@ -215,7 +215,8 @@ void TestServerLook::noTls()
     });
     const auto look = lookAt(plain.serverPort());
     QCOMPARE(codeOf(look), ErrorCode::Unreachable);
-    QVERIFY2(look.error().message.contains("8006"_L1), qPrintable(look.error().toString()));
+    QVERIFY2(
+        look.error().message.contains("usual port is 443"_L1), qPrintable(look.error().toString()));
 }
 
 void TestServerLook::timesOut()

@@ -85,8 +85,8 @@ void TestImageFactory::warms()
     ScriptedServer server([](const ReceivedRequest &) {
         return ScriptedReply {"HTTP/1.1 200 OK\r\nContent-Length: 90000000000\r\n\r\n"};
     });
-    QVERIFY(
-        await(factoryOf(server).warmImage(kId, u"v1.13.9"_s, ImagePath::Import, {})).has_value());
+    QVERIFY(await(factoryOf(server).warmImage(kId, u"v1.13.9"_s, u"nocloud-amd64.qcow2"_s, {}))
+            .has_value());
     QCOMPARE(server.requests().first().method, "HEAD"_ba);
     QCOMPARE(server.requests().first().target,
         "/image/" + kId.toLatin1() + "/v1.13.9/nocloud-amd64.qcow2");
@@ -110,7 +110,7 @@ void TestImageFactory::warmingFails()
         return ScriptedReply {bytes, ScriptedReply::Then::Close};
     });
     const auto warmed
-        = await(factoryOf(server).warmImage(kId, u"v1.13.9"_s, ImagePath::Import, {}));
+        = await(factoryOf(server).warmImage(kId, u"v1.13.9"_s, u"nocloud-amd64.qcow2"_s, {}));
     QVERIFY(!warmed.has_value());
     QTEST(int(warmed.error().code), "code");
 }
@@ -120,8 +120,8 @@ void TestImageFactory::cancels()
     ScriptedServer server([](const ReceivedRequest &) { return silence(); });
     std::stop_source source;
     connect(&server, &ScriptedServer::requested, &server, [&source] { source.request_stop(); });
-    const auto warmed = await(
-        factoryOf(server).warmImage(kId, u"v1.13.9"_s, ImagePath::Import, source.get_token()));
+    const auto warmed = await(factoryOf(server).warmImage(
+        kId, u"v1.13.9"_s, u"nocloud-amd64.qcow2"_s, source.get_token()));
     QVERIFY(!warmed.has_value());
     QCOMPARE(warmed.error().code, ErrorCode::Cancelled);
 }
@@ -131,7 +131,7 @@ void TestImageFactory::knowsWhereImagesAre()
     const auto factory = ImageFactory::create(
         ImageFactory::defaultUrl(), {}, std::make_shared<DirectAddressMap>());
     QVERIFY(factory.has_value());
-    QCOMPARE(factory->imageUrl(u"abc"_s, u"v1.13.9"_s, ImagePath::Import),
+    QCOMPARE(factory->imageUrl(u"abc"_s, u"v1.13.9"_s, u"nocloud-amd64.qcow2"_s),
         QUrl(u"https://factory.talos.dev/image/abc/v1.13.9/nocloud-amd64.qcow2"_s));
 }
 

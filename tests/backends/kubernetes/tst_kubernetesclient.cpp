@@ -190,11 +190,15 @@ void TestKubernetesClient::readsListsPageByPage()
         }
         return next == u"a+b/c=" ? listOf({podJson("two", kMirror)}) : answer("410 Gone");
     });
-    const auto pods = await(clientOf(server).podsOn(u"w-1"_s, {}));
-    QVERIFY(pods);
-    QCOMPARE(*pods,
-        (QList<KubernetesPod> {{u"apps"_s, u"one"_s, u"uid-one"_s, true, false, false, false},
-            {u"apps"_s, u"two"_s, u"uid-two"_s, false, true, false, false}}));
+    QVERIFY(await(clientOf(server).drain(u"w-1"_s,
+                      DrainScope::All,
+                      std::make_shared<QuickClock>(),
+                      60s,
+                      [](const DrainProgress &) { },
+                      {}))
+            .has_value());
+    QCOMPARE(server.requests().size(), 2); // both pages, and neither pod is evicted
+    QCOMPARE(server.requests().last().parameters().value(u"continue"_s), u"a+b/c="_s);
     QCOMPARE(
         server.requests().first().parameters().value(u"fieldSelector"_s), u"spec.nodeName=w-1"_s);
 }

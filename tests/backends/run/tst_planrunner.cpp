@@ -26,7 +26,7 @@ public:
         : m_clock(clock)
     { }
 
-    Async<QString> execute(Step step, StepContext *context, std::stop_token stop) override
+    Async<QString> execute(Step step, StepNotes *context, std::stop_token stop) override
     {
         return executeOn(this, m_clock, std::move(step), context, std::move(stop));
     }
@@ -36,11 +36,8 @@ public:
     int mostRunning = 0;
 
 private:
-    static Async<QString> executeOn(FakeExecutor *self,
-        const Clock *clock,
-        Step step,
-        StepContext *context,
-        std::stop_token stop)
+    static Async<QString> executeOn(
+        FakeExecutor *self, const Clock *clock, Step step, StepNotes *context, std::stop_token stop)
     {
         self->log.append(u'+' + step.id);
         self->mostRunning = std::max(self->mostRunning, ++self->running);

@@ -6,6 +6,7 @@
 #include "backends/engine/flux/fluxcomparison.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/flux/fluxstate.h"
+#include "backends/engine/site.h"
 #include "backends/engine/steps/fluxrequests.h"
 #include "backends/git/gitupdate.h"
 #include "backends/secrets/age/agekeys.h"
@@ -263,7 +264,11 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
     }
     const Deadline deadline(3min, {});
     const auto revision = await(steps::awaitPart(
-        site, objects, u"flux-system"_s, [](const QString &) { }, deadline.token()));
+        std::make_shared<Cluster>(site),
+        objects,
+        u"flux-system"_s,
+        [](const QString &) { },
+        deadline.token()));
     QVERIFY2(revision && revision->endsWith(update->after),
         revision ? qPrintable(*revision) : lastWords().constData());
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/castlereader.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/support/sample.h"
@@ -60,7 +61,7 @@ void TestCastleReader::readsTheSample()
     QCOMPARE(castle.cluster.endpoint.vip->toString(), u"192.168.1.150"_s);
     QCOMPARE(
         castle.networks.value(u"lan"_s).dhcpRange->toString(), u"192.168.1.20-192.168.1.149"_s);
-    const Provider provider = castle.providers.value(u"home"_s);
+    const ProxmoxSettings provider = proxmoxOf(castle.providers.value(u"home"_s));
     QCOMPARE(provider.diskStorage, u"local-lvm"_s);
     QCOMPARE(provider.bridges.value(u"lan"_s), u"vmbr0"_s);
     QCOMPARE(castle.groups.size(), 2);
@@ -70,7 +71,7 @@ void TestCastleReader::readsTheSample()
     QCOMPARE(worker.role, MachineRole::Worker);
     QCOMPARE(worker.count, 3);
     QCOMPARE(worker.hosts, (QList<HostRef> {{u"home"_s, u"pve"_s}}));
-    QCOMPARE(worker.vmids, (VmidRange {420, 499}));
+    QCOMPARE(worker.proxmox.vmids, (VmidRange {420, 499}));
     QCOMPARE(worker.memory, Mebibytes::fromGibibytes(8));
     QCOMPARE(worker.dataDisks.value(u"longhorn"_s), Mebibytes::fromGibibytes(100));
     QCOMPARE(castle.components.longhorn->replicas, 3);

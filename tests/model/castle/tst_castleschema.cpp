@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "model/castle/castlereader.h"
+#include "model/castle/castlegrammar.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/support/places.h"
@@ -39,8 +39,12 @@ QJsonObject schemaOf(const QString &path)
 {
     QJsonObject schema = schemaRoot();
     for (const QString &key : path.split(u'.', Qt::SkipEmptyParts)) {
-        schema = resolved(key == u"*" ? schema.value(u"additionalProperties"_s).toObject()
-                                      : schema.value(u"properties"_s)[key].toObject());
+        schema = resolved(key.startsWith(u'*') ? schema.value(u"additionalProperties"_s).toObject()
+                                               : schema.value(u"properties"_s)[key].toObject());
+        const QJsonObject ofType {{u"$ref"_s, QString(u"#/$defs/"_s + key.sliced(1))}};
+        if (schema.value(u"oneOf"_s).toArray().contains(ofType)) {
+            schema = resolved(ofType);
+        }
     }
     return schema;
 }
@@ -54,6 +58,12 @@ QStringList sorted(QStringList list)
 /// Every schema inside has a description, so that the inspector has a help text.
 void collectUndescribed(const QString &path, const QJsonObject &schema, QStringList &missing)
 {
+    if (schema.contains(u"oneOf"_s)) {
+        for (const auto type : schema.value(u"oneOf"_s).toArray()) {
+            collectUndescribed(path, type.toObject(), missing);
+        }
+        return;
+    }
     const QJsonObject target = resolved(schema);
     if (!schema.contains(u"description"_s) && !target.contains(u"description"_s)) {
         missing.append(path);
@@ -122,7 +132,11 @@ void TestCastleSchema::hasTheReadersKeys_data()
 {
     QTest::addColumn<QStringList>("required");
     QTest::addColumn<QStringList>("optional");
-    for (const CastleSection &section : castleSections()) {
+    grammar::Outline sections;
+    grammar::outlineFields(sections, {}, grammar::castleFields());
+    QVERIFY(std::ranges::contains(
+        sections, u".providers.*proxmox.storage"_s, &grammar::SectionKeys::path));
+    for (const grammar::SectionKeys &section : std::as_const(sections)) {
         QTest::newRow(section.path.isEmpty() ? "the document" : qPrintable(section.path))
             << section.required << section.optional;
     }

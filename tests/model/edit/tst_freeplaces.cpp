@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/edit/alterations.h"
 #include "model/edit/freeplaces.h"
+#include "model/providers/proxmox/newprovider.h"
 #include "tests/support/gesturing.h"
 #include "tests/support/sample.h"
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/edit/newcastle.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/gesturing.h"
 #include "tests/support/sample.h"
 
@@ -143,8 +144,8 @@ void TestGestures::aSecondHostAndNetworkGetTheNextNames()
     GestureDocument document(kSample);
     QCOMPARE(document.add(PaletteKind::Host), hostPath(kPve2));
     QCOMPARE(document.castle().hosts(), (QList<HostRef> {kPve, kPve2}));
-    QCOMPARE(
-        document.castle().providers.value(u"home"_s).hosts, (QStringList {u"pve"_s, u"pve2"_s}));
+    QCOMPARE(proxmoxOf(document.castle().providers.value(u"home"_s)).hosts,
+        (QStringList {u"pve"_s, u"pve2"_s}));
     QCOMPARE(document.add(PaletteKind::Network), networkPath(u"lan2"_s));
     QCOMPARE(document.castle().networks.value(u"lan2"_s).cidr.toString(), u"192.168.2.0/24"_s);
 }
@@ -251,7 +252,8 @@ void TestGestures::connectsAndDisconnects()
     QVERIFY(document.change(connectToNetwork(document.castle(), machine, u"networks.lan2"_s)));
     QCOMPARE(document.castle().groups.at(1).addresses.value(u"lan2"_s).toString(),
         u"192.168.2.150-192.168.2.174"_s);
-    QCOMPARE(document.castle().providers.value(u"home"_s).bridges.value(u"lan2"_s), u"vmbr0"_s);
+    QCOMPARE(proxmoxOf(document.castle().providers.value(u"home"_s)).bridges.value(u"lan2"_s),
+        u"vmbr0"_s);
     const auto again = connectToNetwork(document.castle(), machine, u"networks.lan2"_s);
     QCOMPARE(again.error().code, ErrorCode::Conflict);
     QVERIFY(!connectToNetwork(document.castle(), hostPath(kPve), u"networks.lan"_s));
@@ -320,7 +322,7 @@ void TestGestures::growsRangesWithACount()
     QCOMPARE(document.rules(), QStringList());
     QVERIFY(document.change(setGroupCount(document.castle(), u"groups.worker"_s, 500)));
     QVERIFY(document.rules().contains(u"addresses-too-few"_s));
-    QCOMPARE(document.castle().groups.at(1).vmids, (VmidRange {420, 919}));
+    QCOMPARE(document.castle().groups.at(1).proxmox.vmids, (VmidRange {420, 919}));
 }
 
 void TestGestures::removesMachines()
@@ -347,7 +349,7 @@ void TestGestures::removesWithWhatReferredToIt()
     document.add(PaletteKind::LoadBalancer);
     QVERIFY(document.change(removeItems(document.castle(), {u"networks.lan"_s})));
     QVERIFY(!document.castle().components.metallb.has_value());
-    QVERIFY(document.castle().providers.value(u"home"_s).bridges.isEmpty());
+    QVERIFY(proxmoxOf(document.castle().providers.value(u"home"_s)).bridges.isEmpty());
     QVERIFY(document.castle().groups.at(0).addresses.isEmpty());
     QVERIFY(document.change(removeItems(document.castle(), {hostPath(kPve)})));
     QVERIFY(document.castle().hosts().isEmpty());

@@ -74,13 +74,13 @@ void claim(QSet<QString> &taken, const T &value)
 void requireNothingTwice(const QList<Machine> &machines)
 {
     QSet<QString> taken;
-    QSet<int> vmids;
+    QSet<QString> vmids;
     for (const Machine &machine : machines) {
         claim(taken, machine.id);
         claim(taken, machine.interfaces.first().address);
         claim(taken, machine.interfaces.first().mac);
-        RC_ASSERT(!vmids.contains(machine.preferredVmid));
-        vmids.insert(machine.preferredVmid);
+        RC_ASSERT(!vmids.contains(machine.preferredId));
+        vmids.insert(machine.preferredId);
     }
 }
 
@@ -90,7 +90,7 @@ void requireNobodyMoved(const QList<Machine> &before, const QList<Machine> &afte
         const auto now = std::ranges::find(after, machine.id, &Machine::id);
         if (now != after.end()) {
             RC_ASSERT(now->interfaces == machine.interfaces);
-            RC_ASSERT(now->preferredVmid == machine.preferredVmid);
+            RC_ASSERT(now->preferredId == machine.preferredId);
             RC_ASSERT(now->host == machine.host);
         }
     }

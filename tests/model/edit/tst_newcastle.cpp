@@ -35,6 +35,9 @@ void TestNewCastle::readsAsWhatWasWritten_data()
     QTest::newRow("all components") << CastleBuilder().allComponents().castle();
     Castle rich = CastleBuilder().castle();
     rich.id = QUuid::createUuidV5(QUuid(), u"x"_s);
+    rich.isProtected = true;
+    rich.lifetime = test::parsed<Lifetime>(u"12h"_s);
+    rich.secrets.bundle = u"keys/talos.sops.yaml"_s;
     rich.cluster.podSubnet = test::parsed<Cidr>(u"10.42.0.0/16"_s);
     rich.cluster.serviceSubnet = test::parsed<Cidr>(u"10.43.0.0/16"_s);
     rich.cluster.dualStack = true;
@@ -59,7 +62,7 @@ void TestNewCastle::readsAsWhatWasWritten_data()
     rich.groups.last().patches = {patch};
     rich.groups.last().labels = {{u"disk"_s, u"true"_s}};
     rich.groups.last().taints = {{u"gpu"_s, u"yes:NoSchedule"_s}};
-    rich.groups.last().cpuType = u"host"_s;
+    rich.groups.last().proxmox.cpuType = u"host"_s;
     rich.groups.last().overrides[2].patches = {patch};
     rich.groups.last().overrides[2].memory = Mebibytes::fromGibibytes(12);
     rich.groups.last().overrides[3].absent = true;

@@ -4,6 +4,7 @@
 #include "model/generate/talos/generatetalos.h"
 #include "model/generate/talos/machineconfig.h"
 #include "model/import/importcastle.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/fakesecrets.h"
 
@@ -106,7 +107,7 @@ void TestImportCastle::takesTheTerraformOfTheArticle()
     QCOMPARE(worker.cores, 4);
     QCOMPARE(worker.memory, Mebibytes::fromGibibytes(8));
     QCOMPARE(worker.hosts, (QList<HostRef> {{u"home"_s, u"pve"_s}}));
-    QCOMPARE(castle.providers.value(u"home"_s).templateVm, u"talos-template"_s);
+    QCOMPARE(proxmoxOf(castle.providers.value(u"home"_s)).templateVm, u"talos-template"_s);
     QCOMPARE(castle.networks.value(u"lan"_s).gateway->toString(), u"192.168.1.1"_s);
     QCOMPARE(read.left, QStringList());
 }
@@ -187,16 +188,16 @@ resource "random_password" "x" {}
     QVERIFY(controlPlane.overrides.value(3).absent);
     QCOMPARE(controlPlane.overrides.value(4).memory, Mebibytes::fromGibibytes(8));
     QCOMPARE(controlPlane.cores, 4);
-    QCOMPARE(controlPlane.cpuType, u"host"_s);
+    QCOMPARE(controlPlane.proxmox.cpuType, u"host"_s);
     QCOMPARE(controlPlane.systemDisk, Mebibytes::fromGibibytes(64));
-    const Provider home = castle.providers.value(u"home"_s);
+    const ProxmoxSettings home = proxmoxOf(castle.providers.value(u"home"_s));
     QCOMPARE(home.url, u"https://10.0.0.2:8006"_s);
     QCOMPARE(home.diskStorage, u"tank"_s);
     QCOMPARE(home.bridges.value(u"lan"_s), u"vmbr7"_s);
     QCOMPARE(castle.networks.value(u"lan"_s).vlan, 20);
     const Group &worker = castle.groups.last();
     QCOMPARE(worker.count, 2);
-    QCOMPARE(worker.vmids, (VmidRange {500, 501}));
+    QCOMPARE(worker.proxmox.vmids, (VmidRange {500, 501}));
     QCOMPARE(worker.hosts.size(), 2);
     QVERIFY(mentions(read.left, u"main.tf:13: pm_api_token_secret"_s));
     QVERIFY(mentions(read.left, u"cp.args"_s));
@@ -447,9 +448,9 @@ resource "proxmox_vm_qemu" "others" {
     QCOMPARE(read.castle->groups.first().role, MachineRole::ControlPlane);
     QCOMPARE(read.castle->groups.first().count, 3);
     QCOMPARE(read.castle->groups.last().count, 2);
-    QCOMPARE(read.castle->groups.last().vmids, (VmidRange {401, 402}));
-    QVERIFY(read.castle->groups.first().vmids.first > 402
-        || read.castle->groups.first().vmids.last < 401);
+    QCOMPARE(read.castle->groups.last().proxmox.vmids, (VmidRange {401, 402}));
+    QVERIFY(read.castle->groups.first().proxmox.vmids.first > 402
+        || read.castle->groups.first().proxmox.vmids.last < 401);
     QVERIFY(mentions(read.left, u"modules/vm/vm.tf"_s));
 }
 
@@ -485,7 +486,7 @@ resource "proxmox_vm_qemu" "w" {
     QVERIFY2(read.castle, qPrintable(read.error));
     QVERIFY(mentions(read.left, u"main.tf:4: w.memory"_s));
     QVERIFY(mentions(read.left, u"w-07"_s));
-    QCOMPARE(read.castle->providers.first().bridges.value(u"lan"_s), u"vmbr7"_s);
+    QCOMPARE(proxmoxOf(read.castle->providers.first()).bridges.value(u"lan"_s), u"vmbr7"_s);
 }
 
 void TestImportCastle::takesSeveralNetworks()
@@ -519,7 +520,7 @@ void TestImportCastle::theServerThatNoFileNamesIsNoMachine()
     QVERIFY2(read.castle, qPrintable(read.error));
     QCOMPARE(read.castle->groups.first().addresses.value(u"lan"_s).toString(),
         u"192.168.1.10-192.168.1.12"_s);
-    QCOMPARE(read.castle->providers.first().url, u"https://192.168.1.14:8006"_s);
+    QCOMPARE(proxmoxOf(read.castle->providers.first()).url, u"https://192.168.1.14:8006"_s);
 }
 
 void TestImportCastle::theNameOfTheApiStaysGood()

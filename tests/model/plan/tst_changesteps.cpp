@@ -68,7 +68,7 @@ void TestChangeSteps::aLivingMachineIsChanged()
     } else if (told.startsWith("dataDisks"_L1)) {
         vm.disks.remove(u"scsi1"_s);
     } else if (told.startsWith("address"_L1)) {
-        vm.ipConfig = u"ip=192.168.1.9/24"_s;
+        vm.address = IpAddress::parse(u"192.168.1.9"_s).value();
     } else if (told.startsWith("changedSettings"_L1)) {
         seen.config = ObservedMachine::Config::Outdated;
         seen.changedSettings = {u"sysctls"_s};
@@ -322,8 +322,9 @@ void TestChangeSteps::aHalfMadeCloneIsNotWhereItsTemplateWas()
     const Machine machine = machineNamed(castle, u"controlplane-1"_s);
     ObservedVm clone = vmFor(castle, machine);
     clone.isRunning = false;
-    clone.description = writeOwnershipClaim(claimFor(castle, machine, false));
-    clone.ipConfig = u"ip=192.168.1.155/24"_s; // the template's, and worker-1 is to have it
+    clone.describe(writeOwnershipClaim(claimFor(castle, machine, false)));
+    clone.address = IpAddress::parse(u"192.168.1.155"_s)
+                        .value(); // the template's, and worker-1 is to have it
     ObservedWorld world;
     world.vms.append(clone);
     const auto plan = planDeploy(castle, world);

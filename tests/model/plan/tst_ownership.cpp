@@ -43,8 +43,8 @@ ObservedVm ours()
 ObservedVm handMadeClone()
 {
     ObservedVm clone = ours();
-    clone.vmid = 900;
-    clone.smbiosUuid = QUuid::createUuid();
+    clone.id = u"900"_s;
+    clone.systemUuid = QUuid::createUuid();
     return clone;
 }
 
@@ -55,9 +55,9 @@ ObservedVm bareClone()
     ObservedVm clone = ours();
     OwnershipClaim claim = claimFor(kCastle, kMachine, false);
     claim.clone = QUuid(u"9f0c2f56-6a43-4c55-8a52-3d2e6c1b7f10"_s);
-    clone.description = writeOwnershipClaim(claim);
+    clone.describe(writeOwnershipClaim(claim));
     clone.tags = {u"talos"_s};
-    clone.smbiosUuid = QUuid::createUuid();
+    clone.systemUuid = QUuid::createUuid();
     clone.isRunning = false;
     clone.isOwnClone = true;
     return clone;
@@ -100,7 +100,7 @@ void TestOwnership::oneThingMissing()
     ObservedVm vm = ours();
     const QString unconfigured = writeOwnershipClaim(claimFor(kCastle, kMachine, false));
     if (what == "claim"_L1 || what == "everything"_L1) {
-        vm.description = u"a person's own words"_s;
+        vm.describe(u"a person's own words"_s);
     }
     if (what.startsWith("tag"_L1) || what == "everything"_L1) {
         vm.tags.clear();
@@ -108,16 +108,16 @@ void TestOwnership::oneThingMissing()
     if (what == "tag"_L1) {
         vm.isRunning = false;
     } else if (what == "tag of a running one"_L1) {
-        vm.description = unconfigured;
+        vm.describe(unconfigured);
     } else if (what == "tag, another put on"_L1) {
-        vm.description = unconfigured;
+        vm.describe(unconfigured);
         vm.isRunning = false;
         vm.tags = {u"hands-off"_s};
     } else if (what == "tag of a new one"_L1) {
-        vm.description = unconfigured;
+        vm.describe(unconfigured);
         vm.isRunning = false;
     } else if (what == "uuid"_L1 || what == "everything"_L1) {
-        vm.smbiosUuid.reset();
+        vm.systemUuid.reset();
     } else if (what == "template"_L1) {
         vm.isTemplate = true;
     }
@@ -135,16 +135,16 @@ void TestOwnership::oneThingMissing()
 void TestOwnership::handMadeCloneIsDisputedAndTheOriginalStaysOurs()
 {
     const Ownership ownership = classify({handMadeClone(), ours()});
-    QCOMPARE(ownership.ours.value(kMachine.id).vmid, ours().vmid);
+    QCOMPARE(ownership.ours.value(kMachine.id).id, ours().id);
     QCOMPARE(ownership.disputed.size(), 1);
-    QCOMPARE(ownership.disputed.first().vm.vmid, 900);
+    QCOMPARE(ownership.disputed.first().vm.id, u"900"_s);
     QVERIFY(ownership.disputed.first().reason.contains(u"SMBIOS"_s));
 }
 
 void TestOwnership::restoredBackupDisputesBoth()
 {
     ObservedVm restored = ours();
-    restored.vmid = 901;
+    restored.id = u"901"_s;
     const Ownership ownership = classify({ours(), restored});
     QVERIFY(ownership.ours.isEmpty());
     QCOMPARE(ownership.disputed.size(), 2);
@@ -153,7 +153,7 @@ void TestOwnership::restoredBackupDisputesBoth()
 void TestOwnership::copyWithOnlyTheUuidDisputesBoth()
 {
     ObservedVm copy = ours();
-    copy.vmid = 902;
+    copy.id = u"902"_s;
     copy.description.clear();
     copy.tags.clear();
     const Ownership ownership = classify({copy, ours()});
@@ -164,7 +164,7 @@ void TestOwnership::copyWithOnlyTheUuidDisputesBoth()
 void TestOwnership::copyThatCannotBeReadDisputesBoth()
 {
     ObservedVm hidden;
-    hidden.vmid = 900;
+    hidden.id = u"900"_s;
     hidden.name = ours().name;
     hidden.tags = ours().tags;
     hidden.trouble = u"no answer"_s;
@@ -213,7 +213,7 @@ void TestOwnership::cloneThatIsNotSurelyOfOurRunIsDisputed()
     if (what == "configured"_L1) {
         OwnershipClaim claim = *readOwnershipClaim(clone.description);
         claim.configDigest = QString(64, u'a');
-        clone.description = writeOwnershipClaim(claim);
+        clone.describe(writeOwnershipClaim(claim));
     }
     const Ownership ownership = classify({clone});
     QVERIFY(ownership.ours.isEmpty() && ownership.unfinished.isEmpty());
@@ -224,8 +224,8 @@ void TestOwnership::cloneThatIsNotSurelyOfOurRunIsDisputed()
 void TestOwnership::copyOfAnUnfinishedCloneDisputesBoth()
 {
     ObservedVm copy = bareClone();
-    copy.vmid = 903;
-    copy.smbiosUuid = QUuid::createUuid();
+    copy.id = u"903"_s;
+    copy.systemUuid = QUuid::createUuid();
     copy.isOwnClone = false;
     const Ownership ownership = classify({bareClone(), copy});
     QVERIFY(ownership.ours.isEmpty() && ownership.unfinished.isEmpty());
@@ -235,7 +235,7 @@ void TestOwnership::copyOfAnUnfinishedCloneDisputesBoth()
 void TestOwnership::nameAndVmidAloneMeanNothing()
 {
     ObservedVm stranger;
-    stranger.vmid = kMachine.preferredVmid;
+    stranger.id = kMachine.preferredId;
     stranger.name = kMachine.name;
     stranger.pool = u"tazlab"_s;
     QCOMPARE(classify({stranger}).foreign, QList {stranger});

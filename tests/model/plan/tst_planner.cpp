@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/planjson.h"
 #include "model/plan/planner.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/model/plan/worldbuilder.h"
 
 #include <QTest>
@@ -60,7 +61,7 @@ void TestPlanner::firstDeployIsInOrder()
     QVERIFY(!comesAfter(plan, u"bootstrap/controlplane-1"_s, u"create-vm/controlplane-2"_s));
     QCOMPARE(std::ranges::count(plan.steps, StepKind::Bootstrap, &Step::kind), 1);
     const Step *create = plan.findStep(u"create-vm/worker-2"_s);
-    QCOMPARE(create->vmid, 421);
+    QCOMPARE(create->vm, u"421"_s);
     QCOMPARE(create->locks,
         (QStringList {u"vm:home/pve/421"_s, u"storage:home/pve/local-lvm"_s, u"host:home/pve"_s}));
 }
@@ -104,10 +105,11 @@ void TestPlanner::aCloneLocksWhereItsTemplateLies()
     QFETCH(const std::optional<bool>, linked);
     QFETCH(const QStringList, storages);
     Castle castle = makeCastle();
-    castle.providers[u"home"_s].templateVm = u"talos"_s;
-    castle.providers[u"home"_s].linkedClone = linked;
+    proxmoxOf(castle.providers[u"home"_s]).templateVm = u"talos"_s;
+    proxmoxOf(castle.providers[u"home"_s]).linkedClone = linked;
     ObservedWorld world;
-    world.templates = {{{u"home"_s, u"pve"_s}, 900, u"talos"_s, true, {u"fast"_s, u"local-lvm"_s}}};
+    world.templates
+        = {{{u"home"_s, u"pve"_s}, u"900"_s, u"talos"_s, true, {u"fast"_s, u"local-lvm"_s}}};
     const Plan plan = deploy(castle, world);
     const QStringList locks = plan.findStep(u"create-vm/worker-1"_s)->locks;
     QCOMPARE(
@@ -229,12 +231,12 @@ void TestPlanner::foreignVmIsSteppedAround()
     ObservedWorld world;
     ObservedVm stranger;
     stranger.host = {u"home"_s, u"pve"_s};
-    stranger.vmid = 420;
+    stranger.id = u"420"_s;
     stranger.name = u"worker-1"_s;
     world.vms = {stranger};
     const Plan plan = deploy(makeCastle(), world);
-    QCOMPARE(plan.findStep(u"create-vm/worker-1"_s)->vmid, 423);
-    QCOMPARE(plan.findStep(u"create-vm/worker-2"_s)->vmid, 421);
+    QCOMPARE(plan.findStep(u"create-vm/worker-1"_s)->vm, u"423"_s);
+    QCOMPARE(plan.findStep(u"create-vm/worker-2"_s)->vm, u"421"_s);
     QVERIFY(plan.notes.join(u'\n').contains(u"420"_s));
     QVERIFY(planDestroy(makeCastle(), world)->isEmpty());
 }
@@ -245,7 +247,7 @@ void TestPlanner::fullRangeIsAConflict()
     for (int vmid = 420; vmid <= 427; ++vmid) {
         ObservedVm stranger;
         stranger.host = {u"home"_s, u"pve"_s};
-        stranger.vmid = vmid;
+        stranger.id = QString::number(vmid);
         world.vms.append(stranger);
     }
     const auto plan = planDeploy(makeCastle(), world);
@@ -257,7 +259,7 @@ void TestPlanner::disputedMachineStopsTheDeploy()
 {
     ObservedWorld world = healthyWorld(makeCastle());
     ObservedVm restored = vmNamed(world, u"worker-1"_s);
-    restored.vmid = 999;
+    restored.id = u"999"_s;
     world.vms.append(restored);
     QCOMPARE(planDeploy(makeCastle(), world).error().code, ErrorCode::Conflict);
     const auto plan = planDestroy(makeCastle(), world);
@@ -271,7 +273,7 @@ void TestPlanner::whatCannotBeReadIsNotAbsent()
     const auto hide = [](ObservedVm &vm) { // as the list of a host that does not answer has it
         ObservedVm listed;
         listed.host = {u"home"_s, u"pve2"_s};
-        listed.vmid = vm.vmid;
+        listed.id = vm.id;
         listed.name = vm.name;
         listed.tags = vm.tags;
         listed.trouble = u"no answer"_s;
@@ -324,7 +326,7 @@ void TestPlanner::leftoverKubernetesNodeIsDeleted()
     QCOMPARE(
         idsOf(deploy(makeCastle(), world)), QStringList {u"delete-kubernetes-node/worker-7"_s});
     ObservedVm alive;
-    alive.vmid = 5000;
+    alive.id = u"5000"_s;
     alive.name = u"worker-7"_s;
     world.vms.append(alive);
     QVERIFY(deploy(makeCastle(), world).isEmpty());

@@ -64,7 +64,7 @@ public:
             start(step);
             break;
         case StepKind::ApplyConfig:
-            vm(step).description = writeOwnershipClaim(claim(step, true));
+            vm(step).describe(writeOwnershipClaim(claim(step, true)));
             break;
         case StepKind::AwaitTalos:
             world.machines[*step.machine].stage = Stage::Running;
@@ -141,6 +141,8 @@ public:
         case StepKind::EnsureSecrets:
         case StepKind::AwaitMaintenance:
         case StepKind::FetchKubeconfig:
+        case StepKind::CreateResource:
+        case StepKind::DeleteResource:
             break;
         }
     }
@@ -166,7 +168,7 @@ private:
     /// Wherever it is: a step goes after its VM.
     ObservedVm &vm(const Step &step)
     {
-        const auto it = std::ranges::find(world.vms, step.vmid, &ObservedVm::vmid);
+        const auto it = std::ranges::find(world.vms, step.vm, &ObservedVm::id);
         RC_ASSERT(it != world.vms.end());
         return *it;
     }
@@ -204,7 +206,7 @@ private:
         changed.disks.insert(furtherDisks(machine, changed));
         changed.cores = asked.cores;
         changed.memory = asked.memory;
-        changed.ipConfig = asked.ipConfig;
+        changed.address = asked.address;
     }
 
     void updateConfig(const Step &step)
@@ -223,15 +225,15 @@ private:
     {
         const Machine machine = machineOf(step);
         world.vms.removeIf([&](const ObservedVm &old) { // it finishes what was begun
-            return old.vmid == step.vmid && old.smbiosUuid == machine.id.uuid && old.tags.isEmpty();
+            return old.id == step.vm && old.systemUuid == machine.id.uuid && old.tags.isEmpty();
         });
         for (const ObservedVm &other : std::as_const(world.vms)) {
-            RC_ASSERT(other.vmid != step.vmid);
+            RC_ASSERT(other.id != step.vm);
         }
         ObservedVm made = vmFor(m_castle, machine);
-        made.vmid = step.vmid;
+        made.id = step.vm;
         made.isRunning = false;
-        made.description = writeOwnershipClaim(claim(step, false));
+        made.describe(writeOwnershipClaim(claim(step, false)));
         world.vms.append(made);
         world.machines.insert(machine.id, {});
     }
@@ -291,7 +293,7 @@ ObservedWorld randomWorld(const Castle &castle)
         case 0: // gone
             world.machines.remove(machine.id);
             world.vms.removeIf(
-                [&](const ObservedVm &other) { return other.smbiosUuid == machine.id.uuid; });
+                [&](const ObservedVm &other) { return other.systemUuid == machine.id.uuid; });
             break;
         case 1: // off
             vm.isRunning = false;
@@ -305,7 +307,7 @@ ObservedWorld randomWorld(const Castle &castle)
             vm.isRunning = false;
             [[fallthrough]];
         case 4: // started, not configured
-            vm.description = writeOwnershipClaim(claimFor(castle, machine, false));
+            vm.describe(writeOwnershipClaim(claimFor(castle, machine, false)));
             seen = {vm.isRunning && chance(2) ? Stage::Maintenance : Stage::Unreachable,
                 false,
                 false,
@@ -328,17 +330,17 @@ ObservedWorld randomWorld(const Castle &castle)
     if (chance(2)) { // in our range, with a name of ours
         ObservedVm stranger;
         stranger.host = {u"home"_s, u"pve"_s};
-        stranger.vmid = 427;
+        stranger.id = u"427"_s;
         stranger.name = u"worker-1"_s;
         stranger.isRunning = true;
         world.vms.append(stranger);
     }
     const auto originals = world.vms;
     for (const ObservedVm &original : originals) {
-        if (chance(8) && original.smbiosUuid) { // a hand-made clone
+        if (chance(8) && original.systemUuid) { // a hand-made clone
             ObservedVm clone = original;
-            clone.vmid += 1000;
-            clone.smbiosUuid = QUuid::createUuidV5(*original.smbiosUuid, QByteArray("clone"));
+            clone.id = QString::number(clone.id.toInt() + 1000);
+            clone.systemUuid = QUuid::createUuidV5(*original.systemUuid, QByteArray("clone"));
             world.vms.append(clone);
         }
     }
@@ -390,24 +392,24 @@ void outdateConfigs(ObservedWorld &world)
     }
 }
 
-QSet<int> vmidsNotOurs(const Castle &castle, const ObservedWorld &world)
+QSet<QString> vmidsNotOurs(const Castle &castle, const ObservedWorld &world)
 {
     const Ownership ownership = classifyOwnership(kCastleId, castle.name, world.vms);
-    QSet<int> vmids;
+    QSet<QString> vmids;
     for (const ObservedVm &vm : ownership.foreign) {
-        vmids.insert(vm.vmid);
+        vmids.insert(vm.id);
     }
     for (const DisputedVm &disputed : ownership.disputed) {
-        vmids.insert(disputed.vm.vmid);
+        vmids.insert(disputed.vm.id);
     }
     return vmids;
 }
 
 QList<ObservedVm> notOurs(const Castle &castle, const ObservedWorld &world)
 {
-    const QSet<int> vmids = vmidsNotOurs(castle, world);
+    const QSet<QString> vmids = vmidsNotOurs(castle, world);
     QList<ObservedVm> vms = world.vms;
-    vms.removeIf([&vmids](const ObservedVm &vm) { return !vmids.contains(vm.vmid); });
+    vms.removeIf([&vmids](const ObservedVm &vm) { return !vmids.contains(vm.id); });
     return vms;
 }
 
@@ -424,9 +426,9 @@ void checkSafe(const Castle &castle, const ObservedWorld &world, const Plan &pla
 {
     RC_ASSERT(checkPlan(plan).has_value());
     RC_ASSERT(planFromJson(planToJson(plan)).value() == plan);
-    const QSet<int> untouchable = vmidsNotOurs(castle, world);
+    const QSet<QString> untouchable = vmidsNotOurs(castle, world);
     for (const Step &step : plan.steps) {
-        RC_ASSERT(!untouchable.contains(step.vmid));
+        RC_ASSERT(!untouchable.contains(step.vm));
     }
 }
 
@@ -541,7 +543,7 @@ void TestPlanProperties::whereAMachineRunsMakesNoDifference()
         RC_ASSERT(idsOf(*there) == idsOf(*plan));
         for (const Step &step : there->steps) {
             const bool isMadeAnew = there->findStep(u"create-vm/"_s + step.subject) != nullptr;
-            RC_ASSERT(step.vmid != vm.vmid || isMadeAnew || step.host == vm.host);
+            RC_ASSERT(step.vm != vm.id || isMadeAnew || step.host == vm.host);
         }
     }));
 }
@@ -557,14 +559,14 @@ void TestPlanProperties::whatIsOutOfSightIsLeftAlone()
         QList<QUuid> hidden;
         for (ObservedVm &vm : simulator.world.vms) {
             if (chance(3)) {
-                hidden.append(*vm.smbiosUuid);
+                hidden.append(*vm.systemUuid);
                 ObservedVm listed;
                 listed.host = vm.host;
-                listed.vmid = vm.vmid;
+                listed.id = vm.id;
                 listed.name = isForgotten ? QString() : vm.name;
                 listed.tags = vm.tags;
                 listed.trouble = u"its host is silent"_s;
-                simulator.world.machines.remove({*vm.smbiosUuid});
+                simulator.world.machines.remove({*vm.systemUuid});
                 vm = listed;
             }
         }

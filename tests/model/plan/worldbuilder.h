@@ -5,6 +5,7 @@
 #include "model/plan/observed.h"
 #include "model/plan/planner.h"
 #include "model/providers/proxmox/machinedisks.h"
+#include "model/providers/settings.h"
 
 #include <algorithm>
 
@@ -26,7 +27,7 @@ inline Group makeGroup(
     group.count = count;
     group.hosts = {{u"home"_s, u"pve"_s}};
     group.addresses.insert(u"lan"_s, AddressRange::parse(addresses).value());
-    group.vmids = vmids;
+    group.proxmox.vmids = vmids;
     group.cores = 2;
     group.memory = Mebibytes::fromGibibytes(4);
     group.systemDisk = Mebibytes::fromGibibytes(32);
@@ -41,7 +42,7 @@ inline Castle makeCastle(int controlPlanes = 3, int workers = 3)
     castle.versions.talos = u"v1.13.9"_s;
     castle.versions.kubernetes = u"v1.36.2"_s;
     castle.networks[u"lan"_s].cidr = Cidr::parse(u"192.168.1.0/24").value();
-    Provider provider;
+    ProxmoxSettings provider;
     provider.pool = u"tazlab"_s;
     provider.diskStorage = u"local-lvm"_s;
     provider.imageStorage = u"local"_s;
@@ -77,19 +78,19 @@ inline ObservedVm vmFor(const Castle &castle, const Machine &machine)
 {
     ObservedVm vm;
     vm.host = machine.host;
-    vm.vmid = machine.preferredVmid;
+    vm.id = machine.preferredId;
     vm.name = machine.name;
     vm.isRunning = true;
     vm.pool = u"tazlab"_s;
     vm.tags = {ownershipTag(castleIdOrRehearsalId(castle))};
-    vm.description = writeOwnershipClaim(claimFor(castle, machine));
-    vm.smbiosUuid = machine.id.uuid;
+    vm.describe(writeOwnershipClaim(claimFor(castle, machine)));
+    vm.systemUuid = machine.id.uuid;
     vm.macs = {machine.interfaces.first().mac};
     vm.cores = machine.cores;
     vm.memory = machine.memory;
     vm.disks = disksOf(machine);
     vm.storages = {u"local-lvm"_s};
-    vm.ipConfig = u"ip=%1/24,gw=192.168.1.1"_s.arg(machine.address().toString());
+    vm.address = machine.address();
     return vm;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "model/castle/castlereader.h"
+#include "model/castle/castlegrammar.h"
+#include "model/providers/providerkind.h"
 #include "model/schema/castleschema.h"
 #include "tests/support/places.h"
 
@@ -40,6 +41,7 @@ private Q_SLOTS:
     void knowsWhatIsRequired();
     void knowsWhatExcludesEachOther();
     void hasNoFieldThatIsNotThere();
+    void givesEachProviderTheFieldsOfItsType();
     void speaksBothLanguages();
     void refusesWhatIsNoSchema();
 };
@@ -142,11 +144,29 @@ void TestSchemaFields::hasNoFieldThatIsNotThere()
     QVERIFY(schema.fields(pathOf("metadata.name")).isEmpty());
 }
 
+void TestSchemaFields::givesEachProviderTheFieldsOfItsType()
+{
+    const QByteArray two
+        = "properties: {providers: {additionalProperties: {oneOf: [{$ref: a}, {$ref: b}]}}}\n"
+          "$defs: {a: {properties: {pool: {}}}, b: {properties: {region: {}}}}";
+    const CastleSchema schema
+        = CastleSchema::parse(two, u"en"_s).value().withProviderTypes({{u"sky"_s, u"b"_s}});
+    QVERIFY(schema.field(pathOf("providers.sky.region")));
+    QVERIFY(!schema.field(pathOf("providers.sky.pool")));
+    QVERIFY(schema.field(pathOf("providers.home.pool")));
+}
+
 void TestSchemaFields::speaksBothLanguages()
 {
-    const CastleSchema english = schemaIn(u"en"_s);
-    const CastleSchema italian = schemaIn(u"it"_s);
-    for (const CastleSection &section : castleSections()) {
+    QMap<QString, QString> types; // as the outline calls providers
+    for (const ProviderKind *kind : providerKinds()) {
+        types.insert(u'*' + kind->type, kind->type);
+    }
+    const CastleSchema english = schemaIn(u"en"_s).withProviderTypes(types);
+    const CastleSchema italian = schemaIn(u"it"_s).withProviderTypes(types);
+    grammar::Outline sections;
+    grammar::outlineFields(sections, {}, grammar::castleFields());
+    for (const grammar::SectionKeys &section : std::as_const(sections)) {
         const QStringList path = section.path.split(u'.', Qt::SkipEmptyParts);
         const QList<SchemaField> translated = italian.fields(path);
         for (const SchemaField &field : english.fields(path)) {

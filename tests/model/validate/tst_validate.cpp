@@ -56,7 +56,6 @@ private Q_SLOTS:
     void theOnlyNameServerIsNotInThePool();
     void roomForMoreMachinesMayHoldAServer();
     void aDestroyNeedsLess();
-    void realProvidersNeedAnId();
     void showsNoRecipientThatMayBeAnIdentity();
 
 private:
@@ -267,16 +266,6 @@ void TestValidate::aDestroyNeedsLess()
     const QString elsewhere = u"providers.home.url = 'http://192.168.1.10:8006'"_s;
     QCOMPARE(obstacles(elsewhere, Plan::Purpose::Deploy), 1);
     QCOMPARE(obstacles(elsewhere, Plan::Purpose::Destroy), 1);
-}
-
-void TestValidate::realProvidersNeedAnId()
-{
-    Castle castle = sampleWith({});
-    const auto refused = checkForRealProvider(castle);
-    QVERIFY(!refused.has_value());
-    QCOMPARE(refused.error().code, ErrorCode::InvalidInput);
-    castle.id = QUuid::createUuidV5(QUuid(), u"x"_s);
-    QVERIFY(checkForRealProvider(castle).has_value());
 }
 
 void TestValidate::showsNoRecipientThatMayBeAnIdentity()

@@ -162,7 +162,7 @@ void TestCanvasViewModel::newsDoNotEndADrag()
     canvas.model.beginDrag(kHost);
     canvas.model.dragBy({200, 200});
     WorldView view;
-    view.capacities.insert({u"home"_s, u"pve"_s}, {.cores = 8});
+    view.world.hosts.insert({u"home"_s, u"pve"_s}, {.cores = 8});
     canvas.live.setWorld(view);
     QCoreApplication::processEvents();
     QVERIFY(canvas.model.isDragging());

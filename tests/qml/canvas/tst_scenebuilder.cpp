@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/machine.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "qml/canvas/scene/scenebuilder.h"
 #include "tests/support/castlebuilder.h"
 
@@ -177,7 +178,7 @@ void TestSceneBuilder::hostsThatNobodyUsesAreDrawn()
 {
     Picture picture;
     picture.castle.groups.clear();
-    picture.castle.providers[u"home"_s].hosts = {u"pve2"_s};
+    proxmoxOf(picture.castle.providers[u"home"_s]).hosts = {u"pve2"_s};
     const Scene scene = picture.scene();
     const CanvasItem *host = scene.find(u"providers.home.hosts.pve2"_s);
     QVERIFY(host);
@@ -259,7 +260,7 @@ void TestSceneBuilder::capacityOfAHost()
 {
     Picture picture;
     WorldView view;
-    view.capacities.insert(kPve,
+    view.world.hosts.insert(kPve,
         {.cores = 24,
             .memory = Mebibytes::fromGibibytes(32),
             .disk = Mebibytes::fromGibibytes(1000),

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
+#include "backends/engine/adoption.h"
 #include "backends/engine/engine.h"
-#include "backends/providers/proxmox/adoption.h"
+#include "model/plan/planjson.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -28,8 +29,7 @@ void show(const Adoption &adoption, const Console &console)
         disks.append(u"%1 %2"_s.arg(name, size.toString()));
     }
     console.print(Text::tr("VM %1 (%2) on %3: %4 cores, %5, disks %6")
-            .arg(vm.vmid)
-            .arg(vm.name, vm.host.toString())
+            .arg(vm.id, vm.name, vm.host.toString())
             .arg(vm.cores)
             .arg(vm.memory.toString(), disks.join(", "_L1)));
     if (!vm.description.trimmed().isEmpty()) {
@@ -55,7 +55,7 @@ QJsonObject toJson(const Adoption &adoption)
             {u"after"_s, change.after}});
     }
     return {{u"machine"_s, adoption.machine.name},
-        {u"vmid"_s, adoption.vm.vmid},
+        {u"vmid"_s, idToJson(adoption.vm.id)},
         {u"host"_s, adoption.vm.host.toString()},
         {u"changes"_s, changes}};
 }
@@ -80,7 +80,7 @@ Async<int> adopt(Arguments arguments, const Console *console, std::stop_token st
     if (!journal) {
         co_return std::unexpected(journal.error());
     }
-    CASTELLO_CO_TRY(adoption, proposeAdoption(site, machine, vmid, stop));
+    CASTELLO_CO_TRY(adoption, proposeAdoption(site, machine, QString::number(vmid), stop));
     show(adoption, *console);
     if (!arguments.isConfirmed) {
         const auto consent = console->confirm(Text::tr("Adopt it? Type yes:"), u"yes"_s);
@@ -88,10 +88,9 @@ Async<int> adopt(Arguments arguments, const Console *console, std::stop_token st
             co_return std::unexpected(consent.error());
         }
     }
-    CASTELLO_CO_TRY(vm, adoptVm(site, adoption, stop));
+    CASTELLO_CO_TRY(vm, adoptVm(adoption, stop));
     console->print(Text::tr("VM %1 is %2 now; “castello plan” shows what is to be done to it.")
-            .arg(vm.vmid)
-            .arg(machine));
+            .arg(vm.id, machine));
     console->printJson(toJson(adoption));
     co_return 0;
 }

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
+#include "backends/engine/site.h"
 #include "backends/providers/proxmox/images/imagecache.h"
+#include "backends/providers/proxmox/proxmoxprovider.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -40,17 +42,25 @@ QString lineOf(const CachedImage &image)
                        : locale.toString(image.created.date(), QLocale::ShortFormat));
 }
 
-void show(const QList<CachedImage> &images, const Console &console)
+/// An image, and who can delete it.
+struct Found
+{
+    CachedImage image;
+    ProxmoxPointer cluster;
+};
+
+void show(const QList<Found> &images, const Console &console)
 {
     QJsonArray list;
-    for (const CachedImage &image : images) {
-        console.print(lineOf(image));
-        list.append(toJson(image));
+    for (const Found &found : images) {
+        console.print(lineOf(found.image));
+        list.append(toJson(found.image));
     }
     console.printJson({{u"images"_s, list}});
 }
 
-Async<std::shared_ptr<Site>> siteOf(
+/// The castle's providers of this kind.
+Async<QList<ProxmoxPointer>> clustersOf(
     Arguments arguments, const Console *console, std::stop_token stop)
 {
     auto opened = openCastle(arguments.positional.first(), *console);
@@ -58,15 +68,33 @@ Async<std::shared_ptr<Site>> siteOf(
         co_return std::unexpected(opened.error());
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
-    co_return site;
+    QList<ProxmoxPointer> clusters;
+    for (const auto &provider : site->providers) {
+        if (const auto proxmox = std::dynamic_pointer_cast<const ProxmoxProvider>(provider)) {
+            clusters.append(proxmox->cluster());
+        }
+    }
+    co_return clusters;
+}
+
+Async<QList<Found>> findImages(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(clusters, clustersOf(arguments, console, stop));
+    QList<Found> found;
+    for (const ProxmoxPointer &cluster : std::as_const(clusters)) {
+        CASTELLO_CO_TRY(images, listCachedImages(cluster, stop));
+        for (const CachedImage &image : std::as_const(images)) {
+            found.append({image, cluster});
+        }
+    }
+    co_return found;
 }
 
 } // namespace
 
 Async<int> imagesList(Arguments arguments, const Console *console, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(site, siteOf(arguments, console, stop));
-    CASTELLO_CO_TRY(images, listCachedImages(site, stop));
+    CASTELLO_CO_TRY(images, findImages(arguments, console, stop));
     if (images.isEmpty()) {
         console->print(
             Text::tr("No Talos image lies on the castle's storages; a deploy fetches what it "
@@ -78,9 +106,8 @@ Async<int> imagesList(Arguments arguments, const Console *console, std::stop_tok
 
 Async<int> imagesPrune(Arguments arguments, const Console *console, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(site, siteOf(arguments, console, stop));
-    CASTELLO_CO_TRY(images, listCachedImages(site, stop));
-    images.removeIf([](const CachedImage &image) { return image.isNeeded; });
+    CASTELLO_CO_TRY(images, findImages(arguments, console, stop));
+    images.removeIf([](const Found &found) { return found.image.isNeeded; });
     if (images.isEmpty()) {
         console->print(Text::tr("Nothing to delete: no Talos image lies there that this castle "
                                 "does not use."));
@@ -96,8 +123,8 @@ Async<int> imagesPrune(Arguments arguments, const Console *console, std::stop_to
             co_return std::unexpected(consent.error());
         }
     }
-    for (const CachedImage &image : std::as_const(images)) {
-        const auto removed = co_await removeCachedImage(site, image, stop);
+    for (const auto &[image, cluster] : std::as_const(images)) {
+        const auto removed = co_await removeCachedImage(cluster, image, stop);
         if (!removed) {
             co_return std::unexpected(
                 Error(removed.error()).within(image.host.toString() + u' ' + image.volumeId));

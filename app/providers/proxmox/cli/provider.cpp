@@ -3,12 +3,14 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/secretinput.h"
-#include "backends/engine/credentials.h"
-#include "backends/engine/opensite.h"
 #include "backends/http/httpclient.h"
 #include "backends/http/serverlook.h"
+#include "backends/providers/credentials.h"
+#include "backends/providers/proxmox/openproxmox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/survey.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "model/providers/proxmox/proxmoxsettings.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -20,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr quint16 kProxmoxPort = 8006;
 constexpr auto kPatience = std::chrono::seconds(15); ///< for a handshake
 const QString kUsualToken = u"castello@pve!app"_s;
 
@@ -47,7 +48,7 @@ void showCertificate(const Console &console, const ServerLook &look)
 }
 
 Async<ProviderSurvey> askProvider(
-    Provider provider, QString key, std::shared_ptr<KeyStore> keys, std::stop_token stop)
+    ProxmoxSettings provider, QString key, std::shared_ptr<KeyStore> keys, std::stop_token stop)
 {
     const QUrl url(provider.url);
     CASTELLO_CO_TRY(login, findLogin(keys, provider.credentials, url));
@@ -71,15 +72,19 @@ Async<QList<Diagnostic>> checkProvider(Castle castle,
     const Console *console,
     std::stop_token stop)
 {
-    const Provider provider = castle.providers.value(key);
+    const ProxmoxSettings provider = proxmoxOf(castle.providers.value(key));
     const auto endpoint = httpsEndpoint(QUrl(provider.url), kProxmoxPort);
     if (!endpoint) {
         co_return std::unexpected(endpoint.error());
     }
     console->print(u"%1  %2"_s.arg(key, provider.url));
     CASTELLO_CO_TRY(look,
-        lookAtServer(
-            *endpoint, trustOf(provider), std::make_shared<DirectAddressMap>(), kPatience, stop));
+        lookAtServer(*endpoint,
+            trustOf(provider),
+            std::make_shared<DirectAddressMap>(),
+            kPatience,
+            stop,
+            kProxmoxPort));
     showCertificate(*console, look);
     if (look.distrust) {
         co_return std::unexpected(*look.distrust);
@@ -105,7 +110,7 @@ Async<int> providerCheck(Arguments arguments, const Console *console, std::stop_
         co_return std::unexpected(keys.error());
     }
     QList<Diagnostic> findings;
-    for (const QString &key : opened->castle.providers.keys()) {
+    for (const QString &key : providersOf<ProxmoxSettings>(opened->castle).keys()) {
         const auto found = co_await checkProvider(opened->castle, key, *keys, console, stop);
         if (!found) {
             co_return std::unexpected(Error(found.error()).within(u"providers."_s + key));
@@ -140,7 +145,8 @@ Async<int> providerCommands(Arguments arguments, const Console *console, std::st
             Text::tr("“%1” names no token; write USER@REALM!NAME, like %2")
                 .arg(token, kUsualToken));
     }
-    for (const auto &[key, provider] : opened->castle.providers.asKeyValueRange()) {
+    const auto providers = providersOf<ProxmoxSettings>(opened->castle);
+    for (const auto &[key, provider] : providers.asKeyValueRange()) {
         console->note(Text::tr("# for %1, as root on one of its hosts; the token's secret is "
                                "printed once:")
                 .arg(key));

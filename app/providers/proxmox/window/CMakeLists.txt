@@ -7,7 +7,7 @@ target_sources(castello_window PRIVATE
     providerconnector.cpp
     providerdialog.cpp
     providerjobs.cpp
-    providerpage.cpp
+    proxmoxui.cpp
     serverbox.cpp
     verdictbox.cpp
 )

@@ -139,7 +139,7 @@ QComboBox *OfferBox::addChoice(const QString &name, const QString &label, const 
     return choice;
 }
 
-void OfferBox::addBridges(const QStringList &networks)
+void OfferBox::connectProviders(const QStringList &networks)
 {
     for (QComboBox *choice : std::as_const(m_bridges)) {
         m_form->removeRow(choice);
@@ -154,11 +154,11 @@ void OfferBox::addBridges(const QStringList &networks)
 }
 
 void OfferBox::setWish(
-    const Provider &provider, const QStringList &hosts, const QStringList &networks)
+    const ProxmoxSettings &provider, const QStringList &hosts, const QStringList &networks)
 {
     m_wish = provider;
     m_wantedHosts = hosts;
-    addBridges(networks);
+    connectProviders(networks);
     m_pool->setEditText(provider.pool);
     m_disks->setEditText(provider.diskStorage);
     m_images->setEditText(provider.imageStorage);
@@ -281,7 +281,7 @@ void OfferBox::tellStorages()
         const auto *place = images ? images : &storages.first();
         const ProxmoxCapabilities server = m_survey->view.capabilities();
         const QString type = server.canImportImages() ? u"import"_s : u"iso"_s;
-        Provider provider;
+        ProxmoxSettings provider;
         provider.diskStorage = m_disks->currentText().trimmed();
         provider.imageStorage = place->name;
         lines.append(tr("No storage takes the content type “%1”. Allow it, for example with "
@@ -292,7 +292,7 @@ void OfferBox::tellStorages()
     m_storageNote->setVisible(!lines.isEmpty());
 }
 
-void OfferBox::writeTo(Provider *provider) const
+void OfferBox::writeTo(ProxmoxSettings *provider) const
 {
     provider->pool = m_pool->currentText().trimmed();
     provider->diskStorage = m_disks->currentText().trimmed();

@@ -24,14 +24,15 @@ public:
     explicit OfferBox(QWidget *parent = nullptr);
 
     /// What is chosen at first: what the castle says already. `hosts` are those that it uses.
-    void setWish(const Provider &provider, const QStringList &hosts, const QStringList &networks);
+    void setWish(
+        const ProxmoxSettings &provider, const QStringList &hosts, const QStringList &networks);
     void showSurvey(const ProviderSurvey &survey);
     void forget(); ///< nothing is known of a server
 
     [[nodiscard]] QStringList hosts() const; ///< that are chosen
     /// Writes what is chosen into a provider; the address and whom to trust are not touched, except
     /// for the authority when that was chosen.
-    void writeTo(Provider *provider) const;
+    void writeTo(ProxmoxSettings *provider) const;
 
 Q_SIGNALS:
     void changed();
@@ -45,9 +46,9 @@ private:
     void followHosts();
     void tellStorages();
     QComboBox *addChoice(const QString &name, const QString &label, const QString &purpose);
-    void addBridges(const QStringList &networks);
+    void connectProviders(const QStringList &networks);
 
-    Provider m_wish;
+    ProxmoxSettings m_wish;
     QStringList m_wantedHosts;
     std::optional<ProviderSurvey> m_survey;
     QListWidget *m_hosts;

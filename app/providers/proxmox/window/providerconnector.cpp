@@ -3,7 +3,7 @@
 #include "app/providers/proxmox/window/providerconnector.h"
 
 #include "app/run/enginethread.h"
-#include "backends/engine/credentials.h"
+#include "backends/providers/credentials.h"
 
 namespace castello {
 
@@ -73,8 +73,13 @@ void ProviderConnector::ask(const QUrl &url,
         Q_EMIT failed(keys.error());
         return;
     }
-    const ProviderLogin login {
-        url, trust, credentials, entry, kept == Kept::AllowHere, *keys, m_run->logins()};
+    const ProviderLogin login {url,
+        trust,
+        credentials,
+        entry,
+        kept == Kept::AllowHere,
+        *keys,
+        ProxmoxLogins(m_run->logins())};
     begin<ProviderSurvey>(
         Activity::Asking,
         [login](const std::stop_token &stop) { return surveyJob(login, stop); },

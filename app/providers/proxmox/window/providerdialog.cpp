@@ -7,10 +7,12 @@
 #include "app/providers/proxmox/window/serverbox.h"
 #include "app/providers/proxmox/window/verdictbox.h"
 #include "app/widgets/noticebar.h"
-#include "backends/engine/opensite.h"
+#include "backends/providers/proxmox/openproxmox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "model/edit/alterations.h"
-#include "model/edit/importing.h"
+#include "model/edit/operators.h"
+#include "model/providers/proxmox/newprovider.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "qml/theme/theme.h"
 
 #include <QDialogButtonBox>
@@ -34,7 +36,7 @@ constexpr QSize kSize(720, 760);
 } // namespace
 
 ProviderDialog::ProviderDialog(Workspace *workspace, const QString &key, QWidget *parent)
-    : QDialog(parent)
+    : ConnectDialog(parent)
     , m_workspace(workspace)
     , m_connector(new ProviderConnector(&workspace->run, this))
     , m_scroll(new QScrollArea(this))
@@ -166,7 +168,7 @@ QString ProviderDialog::entry() const
 void ProviderDialog::followName()
 {
     const Castle &castle = m_workspace->session.castle();
-    Provider provider = castle.providers.value(key());
+    ProxmoxSettings provider = proxmoxOf(castle.providers.value(key()));
     if (!castle.providers.contains(key())) {
         provider = usualProvider(castle);
         provider.url.clear();
@@ -214,14 +216,14 @@ void ProviderDialog::followActivity()
 
 TlsTrust ProviderDialog::trust() const
 {
-    Provider provider;
+    ProxmoxSettings provider;
     m_server->writeTo(&provider);
     return trustOf(provider);
 }
 
-Provider ProviderDialog::draft() const
+ProxmoxSettings ProviderDialog::draft() const
 {
-    Provider provider = m_workspace->session.castle().providers.value(key());
+    ProxmoxSettings provider = proxmoxOf(m_workspace->session.castle().providers.value(key()));
     m_server->writeTo(&provider);
     m_offer->writeTo(&provider);
     provider.credentials = entry();
@@ -230,7 +232,7 @@ Provider ProviderDialog::draft() const
 
 void ProviderDialog::followChoice()
 {
-    const Provider provider = draft();
+    const ProxmoxSettings provider = draft();
     const QStringList hosts = provider.hosts.isEmpty()
         ? listedHosts(m_workspace->session.castle(), key())
         : provider.hosts;
@@ -331,7 +333,7 @@ void ProviderDialog::finish(const KeptAccess &access)
         Q_EMIT identityMade();
     }
     const Castle &castle = m_workspace->session.castle();
-    Provider provider = draft();
+    ProxmoxSettings provider = draft();
     provider.credentials = access.entry;
     auto addition = importProvider(castle, key(), provider);
     if (addition && castle.secrets.operators.isEmpty() && !access.recipient.isEmpty()) {

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/providers/connectdialog.h"
 #include "app/providers/proxmox/window/providerconnector.h"
 #include "app/workspace.h"
-
-#include <QDialog>
 
 class QLabel;
 class QLineEdit;
@@ -25,19 +24,13 @@ class VerdictBox;
 /// use, and whether a deploy could work. Importing writes provider and hosts into the castle as one
 /// step of undo and the credentials into the key store, with an age identity when there is none;
 /// closing does neither. Use open().
-class ProviderDialog : public QDialog
+class ProviderDialog : public ConnectDialog
 {
     Q_OBJECT
 public:
     /// `workspace` must outlive it. `key`: the provider to begin with; empty = the first one, or a
     /// new one.
     ProviderDialog(Workspace *workspace, const QString &key, QWidget *parent = nullptr);
-
-Q_SIGNALS:
-    /// Path of what was imported (model/edit/itempath.h).
-    void imported(const QString &path);
-    /// An age identity was made for the person, who must keep a copy.
-    void identityMade();
 
 private:
     void addHead(const QString &key);
@@ -60,7 +53,7 @@ private:
     [[nodiscard]] QString key() const;
     [[nodiscard]] QString entry() const;
     /// As it is to be written into the castle.
-    [[nodiscard]] Provider draft() const;
+    [[nodiscard]] ProxmoxSettings draft() const;
     [[nodiscard]] TlsTrust trust() const;
 
     Workspace *m_workspace;

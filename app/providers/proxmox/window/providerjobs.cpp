@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/providers/proxmox/window/providerjobs.h"
 
-#include "backends/engine/credentials.h"
 #include "backends/http/httpclient.h"
+#include "backends/providers/proxmox/keeplogin.h"
 #include "backends/secrets/keystores/operatoridentity.h"
+#include "model/providers/proxmox/proxmoxsettings.h"
 
 #include <QCoreApplication>
 
@@ -14,7 +15,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr quint16 kProxmoxPort = 8006;
 constexpr auto kPatience = 15s; ///< for a handshake
 
 struct Text
@@ -37,10 +37,11 @@ Async<ServerFinding> lookJob(QUrl url, std::optional<TlsTrust> known, std::stop_
     if (!endpoint) {
         co_return std::unexpected(endpoint.error());
     }
-    CASTELLO_CO_TRY(look, lookAtServer(*endpoint, {}, directly(), kPatience, stop));
+    CASTELLO_CO_TRY(look, lookAtServer(*endpoint, {}, directly(), kPatience, stop, kProxmoxPort));
     ServerFinding finding {look, look.distrust ? Standing::Stranger : Standing::Trusted};
     if (known && !std::holds_alternative<SystemAuthorities>(known->anchor)) {
-        CASTELLO_CO_TRY(again, lookAtServer(*endpoint, *known, directly(), kPatience, stop));
+        CASTELLO_CO_TRY(
+            again, lookAtServer(*endpoint, *known, directly(), kPatience, stop, kProxmoxPort));
         finding.standing = again.distrust ? Standing::Changed : Standing::Known;
     }
     co_return finding;
@@ -77,8 +78,12 @@ Async<ProviderSurvey> surveyJob(ProviderLogin login, std::stop_token stop)
     }
     if (!survey.authority.isEmpty()) {
         const auto endpoint = httpsEndpoint(login.url, kProxmoxPort);
-        const auto look = co_await lookAtServer(
-            *endpoint, {PinnedAuthority {survey.authority}, {}, {}}, directly(), kPatience, stop);
+        const auto look = co_await lookAtServer(*endpoint,
+            {PinnedAuthority {survey.authority}, {}, {}},
+            directly(),
+            kPatience,
+            stop,
+            kProxmoxPort);
         if (!look || look->distrust) {
             survey.authority.clear();
         }

@@ -3,7 +3,8 @@
 #include "app/providers/proxmox/window/serverbox.h"
 
 #include "app/widgets/noticebar.h"
-#include "backends/engine/opensite.h"
+#include "backends/providers/proxmox/openproxmox.h"
+#include "model/providers/proxmox/proxmoxsettings.h"
 #include "qml/theme/theme.h"
 
 #include <QFontDatabase>
@@ -18,8 +19,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int kProxmoxPort = 8006;
 
 /// In two lines, so that it can be read beside another one.
 QString inTwoLines(const QString &fingerprint)
@@ -112,7 +111,7 @@ void ServerBox::addCertificate()
     column->addLayout(row);
 }
 
-void ServerBox::setProvider(const Provider &provider)
+void ServerBox::setProvider(const ProxmoxSettings &provider)
 {
     m_provider = provider;
     m_address->setText(provider.url);
@@ -216,7 +215,7 @@ void ServerBox::setTrusted(bool isTrusted)
     }
 }
 
-void ServerBox::writeTo(Provider *provider) const
+void ServerBox::writeTo(ProxmoxSettings *provider) const
 {
     using Standing = ServerFinding::Standing;
     provider->url = url().toString();

@@ -24,7 +24,7 @@ public:
     explicit ServerBox(QWidget *parent = nullptr);
 
     /// What the castle says of the provider; empty for a new one.
-    void setProvider(const Provider &provider);
+    void setProvider(const ProxmoxSettings &provider);
     [[nodiscard]] QLineEdit *addressField() const { return m_address; }
     /// Completed: `192.168.1.10` is https://192.168.1.10:8006.
     [[nodiscard]] QUrl url() const;
@@ -35,7 +35,7 @@ public:
     void forget(); ///< what was looked at is no longer there
     [[nodiscard]] bool isTrusted() const { return m_isTrusted; }
     /// Of a trusted server: writes address and trust into a provider.
-    void writeTo(Provider *provider) const;
+    void writeTo(ProxmoxSettings *provider) const;
 
 Q_SIGNALS:
     void lookWanted();
@@ -48,7 +48,7 @@ private:
     void tellStanding();
     [[nodiscard]] QString nameNote() const;
 
-    Provider m_provider;
+    ProxmoxSettings m_provider;
     std::optional<ServerFinding> m_finding;
     bool m_isTrusted = false;
     QLineEdit *m_address;

@@ -26,7 +26,7 @@ QString lineOf(const Diagnostic &finding, bool hasCommands)
         + (isMendedByCommands || finding.detail.isEmpty() ? QString() : u": "_s + finding.detail);
 }
 
-QStringList mendingCommands(const Provider &provider, const ProviderSurvey &survey)
+QStringList mendingCommands(const ProxmoxSettings &provider, const ProviderSurvey &survey)
 {
     const QList<RequiredRight> required = requiredRights(
         provider, provider.hosts, survey.view.capabilities(), vnetZones(survey.view));
@@ -63,7 +63,8 @@ void VerdictBox::forget()
     hide();
 }
 
-void VerdictBox::judge(const QString &key, const Provider &provider, const ProviderSurvey &survey)
+void VerdictBox::judge(
+    const QString &key, const ProxmoxSettings &provider, const ProviderSurvey &survey)
 {
     ProviderView view = survey.view;
     view.hasPool = survey.pools.contains(provider.pool);

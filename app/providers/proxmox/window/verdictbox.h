@@ -22,7 +22,7 @@ class VerdictBox : public QGroupBox
 public:
     explicit VerdictBox(QWidget *parent = nullptr);
 
-    void judge(const QString &key, const Provider &provider, const ProviderSurvey &survey);
+    void judge(const QString &key, const ProxmoxSettings &provider, const ProviderSurvey &survey);
     void forget();
 
 Q_SIGNALS:

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/faults/faultreader.h"
 
-#include "model/castle/cursor.h"
+#include "model/castle/sections.h"
 #include "model/yaml/sourcetext.h"
 #include "model/yaml/yamlreader.h"
 
@@ -12,7 +12,7 @@
 namespace castello::lab {
 
 using namespace Qt::StringLiterals;
-using namespace castello::reading;
+using namespace castello::grammar;
 
 namespace {
 
@@ -79,7 +79,7 @@ bool readDuration(const Cursor &cursor, FaultRule &rule)
     return true;
 }
 
-constexpr std::array kFields {
+constexpr std::array kRuleFields {
     Field<FaultRule> {u"request", Presence::Optional, readRequest},
     Field<FaultRule> {u"task",
         Presence::Optional,
@@ -136,7 +136,7 @@ void checkTogether(const Cursor &cursor, const FaultRule &rule)
 bool readRule(const Cursor &cursor, FaultRule &rule)
 {
     const bool isKillable = cursor.value().find(u"seconds") != nullptr;
-    if (!readFields<FaultRule>(cursor, kFields, rule)) {
+    if (!readFields<FaultRule>(cursor, kRuleFields, rule)) {
         return false;
     }
     if (rule.fault.kind == FaultKind::WorkerDeath && !isKillable) {
@@ -213,15 +213,6 @@ std::expected<QList<FaultRule>, QStringList> readScenario(
         lines << lineOf(name, finding.position, isNamed ? QString() : finding.subject, text);
     }
     return std::unexpected(lines);
-}
-
-QStringList faultNames()
-{
-    QStringList names;
-    for (const auto &kind : kKinds) {
-        names << kind.text.toString();
-    }
-    return names;
 }
 
 } // namespace castello::lab

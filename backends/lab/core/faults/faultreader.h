@@ -18,7 +18,4 @@ namespace castello::lab {
 [[nodiscard]] std::expected<QList<FaultRule>, QStringList> readScenario(
     const QByteArray &json, const QString &name);
 
-/// Every name that a fault has in a scenario.
-[[nodiscard]] QStringList faultNames();
-
 } // namespace castello::lab

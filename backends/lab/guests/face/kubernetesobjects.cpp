@@ -134,6 +134,9 @@ QJsonObject toJson(const KubernetesNode &object)
     if (info.isControlPlane) {
         labels[u"node-role.kubernetes.io/control-plane"] = u""_s;
     }
+    for (const auto &[name, value] : info.labels.asKeyValueRange()) {
+        labels[name] = value;
+    }
     meta[u"labels"] = labels;
     QJsonObject annotations;
     for (const auto &[key, value] : object.annotations.asKeyValueRange()) {

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
-castello_add_library(castello_proxmox)
-target_sources(castello_proxmox PRIVATE
+castello_add_library(castello_proxmox_api)
+target_sources(castello_proxmox_api PRIVATE
     drivechange.cpp
     hostaddresses.cpp
     overview.cpp
@@ -14,8 +14,9 @@ target_sources(castello_proxmox PRIVATE
     proxmoxreads.cpp
     proxmoxtask.cpp
     proxmoxvmreads.cpp
+    tasktext.cpp
     proxmoxwire.cpp
     upid.cpp
     vmwire.cpp
 )
-target_link_libraries(castello_proxmox PUBLIC castello_http)
+target_link_libraries(castello_proxmox_api PUBLIC castello_http)

@@ -3,6 +3,7 @@
 #include "backends/providers/proxmox/api/overview.h"
 
 #include "backends/providers/proxmox/api/proxmoxwire.h"
+#include "backends/providers/proxmox/api/tasktext.h"
 #include "backends/providers/proxmox/api/upid.h"
 
 #include <QJsonArray>
@@ -102,14 +103,14 @@ QList<ObservedTask> toRunningTasks(const QString &provider, const QJsonValue &li
         const auto upid = Upid::parse(line[u"upid"].toString());
         if (upid && !line.toObject().contains("endtime"_L1)) {
             tasks.append({{provider, upid->host},
-                upid->type,
+                taskText(upid->type, upid->id),
                 upid->id,
                 QDateTime::fromSecsSinceEpoch(line[u"starttime"].toInteger(), QTimeZone::UTC)});
         }
     }
     // In no order of their own, and the same ones shall look the same.
     std::ranges::sort(tasks, {}, [](const ObservedTask &task) {
-        return std::tuple(task.startedAt, task.host.host, task.type, task.subject);
+        return std::tuple(task.startedAt, task.host.host, task.text, task.subject);
     });
     return tasks;
 }

@@ -240,12 +240,10 @@ ProxmoxLogins::ProxmoxLogins(AskCode ask, std::shared_ptr<const Clock> clock)
     , m_ask(std::move(ask))
 { }
 
-ProxmoxLogins ProxmoxLogins::quietly() const
-{
-    ProxmoxLogins quiet = *this;
-    quiet.m_ask = {};
-    return quiet;
-}
+ProxmoxLogins::ProxmoxLogins(const ProviderLogins &person)
+    : m_book(person.sessions<ProxmoxLogins>().m_book)
+    , m_ask(person.asker())
+{ }
 
 void ProxmoxLogins::forget(const SocketAddress &server, const ProxmoxCredentials &person) const
 {

@@ -4,6 +4,7 @@
 
 #include "backends/async/clock.h"
 #include "backends/http/httptransport.h"
+#include "backends/providers/providerlogins.h"
 #include "model/secrets/secret.h"
 
 #include <functional>
@@ -34,11 +35,6 @@ struct ProxmoxTicket
     std::chrono::system_clock::time_point issued;
 };
 
-/// Asks a person for the code of their second factor: the six digits of an authenticator app, or a
-/// recovery key. Called in the thread of whoever logs in. Errors: Cancelled (the person does not
-/// want to).
-using AskCode = std::function<Async<Secret>(QString user, QString server, std::stop_token stop)>;
-
 /// Who has logged in where, so that the second factor is asked for once: a ticket lives for two
 /// hours and is renewed by itself before that, for whoever comes with the same password. Nothing of
 /// it is ever stored. A value: copies share the tickets. Used from one thread.
@@ -48,12 +44,9 @@ public:
     /// Remembers nobody and asks nobody.
     ProxmoxLogins();
     explicit ProxmoxLogins(AskCode ask);
+    /// With the tickets that this person has got so far.
+    explicit ProxmoxLogins(const ProviderLogins &person);
     ProxmoxLogins(AskCode ask, std::shared_ptr<const Clock> clock);
-
-    /// The same tickets, but nobody is asked: for what happens by itself.
-    [[nodiscard]] ProxmoxLogins quietly() const;
-    /// Whether a person is there who wanted this.
-    [[nodiscard]] bool canAsk() const { return bool(m_ask); }
 
     /// A ticket that is good for half an hour at least; logs in when there is none. Several that
     /// want one at a time wait for one login.

@@ -6,6 +6,7 @@
 #include "backends/providers/proxmox/api/proxmoxlogins.h"
 #include "model/castle/castle.h"
 #include "model/net/macaddress.h"
+#include "model/plan/plan.h"
 
 #include <QDateTime>
 #include <QUrl>
@@ -15,6 +16,16 @@
 /// What Proxmox is asked with and answers, in our words.
 
 namespace castello {
+
+/// The VMID of a VM, or of the one that a step is about.
+[[nodiscard]] inline int vmidOf(const ObservedVm &vm)
+{
+    return vm.id.toInt();
+}
+[[nodiscard]] inline int vmidOf(const Step &step)
+{
+    return step.vm.toInt();
+}
 
 struct ProxmoxConnection
 {

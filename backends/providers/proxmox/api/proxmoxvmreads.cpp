@@ -59,7 +59,7 @@ Async<std::optional<ObservedVm>> readOneVm(
     }
     ObservedVm vm;
     vm.host = host;
-    vm.vmid = vmid;
+    vm.id = QString::number(vmid);
     readVmConfig(config->toObject(), &vm);
     vm.isRunning = (*current)[u"status"].toString() == u"running"_s;
     co_return std::optional(std::move(vm));
@@ -78,7 +78,7 @@ ObservedVm asListed(const VmSummary &summary)
 {
     ObservedVm vm;
     vm.host = summary.host;
-    vm.vmid = summary.vmid;
+    vm.id = QString::number(summary.vmid);
     vm.name = summary.name;
     vm.pool = summary.pool;
     return vm;
@@ -135,7 +135,7 @@ std::optional<ObservedVm> stillKnown(const QList<ObservedVm> &known, const VmSum
     const auto it = std::ranges::find_if(known, [&](const ObservedVm &seen) {
         QStringList tags = seen.tags;
         tags.sort();
-        return seen.vmid == summary.vmid && seen.host == summary.host && seen.trouble.isEmpty()
+        return vmidOf(seen) == summary.vmid && seen.host == summary.host && seen.trouble.isEmpty()
             && seen.listedAs == listedAs
             && tags == summary.tags; // may have changed between the line and the reading
     });
@@ -181,7 +181,7 @@ Async<QList<ObservedVm>> observe(ProxmoxWire wire,
     if (observation->error) {
         co_return std::unexpected(*observation->error);
     }
-    std::ranges::sort(observation->found, {}, &ObservedVm::vmid);
+    std::ranges::sort(observation->found, {}, [](const ObservedVm &vm) { return vmidOf(vm); });
     co_return observation->found;
 }
 

@@ -4,6 +4,7 @@
 
 #include "backends/async/gate.h"
 #include "backends/providers/proxmox/api/proxmoxerror.h"
+#include "model/providers/proxmox/proxmoxsettings.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -15,8 +16,6 @@
 namespace castello {
 
 namespace {
-
-constexpr quint16 kDefaultPort = 8006;
 
 struct Proxmox
 {
@@ -158,7 +157,7 @@ ProxmoxWire::ProxmoxWire(ProxmoxAccess access, const ProxmoxConnection &connecti
 Result<ProxmoxWire> ProxmoxWire::create(
     const ProxmoxConnection &connection, std::shared_ptr<const AddressMap> addresses)
 {
-    auto endpoint = httpsEndpoint(connection.url, kDefaultPort);
+    auto endpoint = httpsEndpoint(connection.url, kProxmoxPort);
     if (!endpoint) {
         return std::unexpected(std::move(endpoint).error());
     }

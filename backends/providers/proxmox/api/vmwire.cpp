@@ -218,8 +218,8 @@ static FormParameters hardwareParameters(const Hardware &hardware)
         {u"cores"_s, QString::number(hardware.cores)},
         {u"memory"_s, QString::number(hardware.memory.count)},
     };
-    if (!hardware.cpuType.isEmpty()) {
-        parameters.append({u"cpu"_s, hardware.cpuType});
+    if (!hardware.proxmox.cpuType.isEmpty()) {
+        parameters.append({u"cpu"_s, hardware.proxmox.cpuType});
     }
     return parameters;
 }
@@ -250,7 +250,7 @@ FormParameters createParameters(const VmSpec &spec)
         {u"smbios1"_s, smbios(spec)},
         {u"start"_s, u"0"_s}, // a start inside create hides its failure
     };
-    if (spec.cpuType.isEmpty()) {
+    if (spec.proxmox.cpuType.isEmpty()) {
         parameters.append({u"cpu"_s, kCpu});
     }
     return parameters + hardwareParameters(spec) + networkCards(spec) + systemDisk(spec)
@@ -286,10 +286,10 @@ FormParameters cloneConfigParameters(
         {u"agent"_s, u"enabled=1"_s},
         {u"boot"_s, u"order=scsi0"_s},
     };
-    if (!clone.hasCloudInitDrive) {
+    if (!clone.proxmox.hasCloudInitDrive) {
         parameters.append({placeForCloudInit(taken), spec.diskStorage + u":cloudinit"_s});
     }
-    if (spec.cpuType.isEmpty() && clone.cpuType.isEmpty()) {
+    if (spec.proxmox.cpuType.isEmpty() && clone.proxmox.cpuType.isEmpty()) {
         parameters.append({u"cpu"_s, kCpu});
     }
     return parameters + hardwareParameters(spec) + networkCards(spec) + nameservers(spec)
@@ -308,7 +308,7 @@ static FormParameters changedCards(const VmSpec &spec, const ObservedVm &vm)
     }
     const CardMatch match = matchCards(spec.smbiosUuid, asked, vm.macs);
     // Perhaps to another bridge.
-    const bool moves = addressInIpConfig(vm.ipConfig) != spec.cards.first().address;
+    const bool moves = vm.address != spec.cards.first().address;
     for (qsizetype i = 0; i < spec.cards.size(); ++i) {
         if (moves || match.missing.contains(match.places.at(i))) {
             parameters.append({u"net%1"_s.arg(match.places.at(i)), networkCard(spec.cards.at(i))});
@@ -343,8 +343,8 @@ FormParameters changeParameters(const VmSpec &spec,
     const QStringList &taken)
 {
     Hardware known = vm;
-    if (isProcessorAsked(vm.cpuType, spec.cpuType)) {
-        known.cpuType = spec.cpuType;
+    if (isProcessorAsked(vm.proxmox.cpuType, spec.proxmox.cpuType)) {
+        known.proxmox.cpuType = spec.proxmox.cpuType;
     }
     const FormParameters has = hardwareParameters(known);
     FormParameters parameters = hardwareParameters(spec);
@@ -371,6 +371,20 @@ QStringList drivePlaces(const QJsonObject &config)
     return places;
 }
 
+std::optional<IpAddress> firstAddressOf(const QString &ipConfig)
+{
+    for (const QString &part : ipConfig.split(u',')) {
+        const QString key = part.section(u'=', 0, 0);
+        if (key == "ip"_L1 || key == "ip6"_L1) {
+            const auto address = IpAddress::parse(part.section(u'=', 1).section(u'/', 0, 0));
+            if (address) {
+                return *address;
+            }
+        }
+    }
+    return {};
+}
+
 void readVmConfig(const QJsonObject &config, ObservedVm *vm)
 {
     static const QRegularExpression volume(
@@ -382,15 +396,16 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
     vm->lock = text(config.value("lock"_L1));
     vm->tags = text(config.value("tags"_L1)).split(tagSeparator, Qt::SkipEmptyParts);
     vm->tags.sort();
-    vm->description = text(config.value("description"_L1));
-    vm->smbiosUuid = smbiosUuid(text(config.value("smbios1"_L1)));
+    vm->describe(text(config.value("description"_L1)));
+    vm->systemUuid = smbiosUuid(text(config.value("smbios1"_L1)));
     vm->cores = std::max(1, text(config.value("cores"_L1)).toInt());
     vm->memory
         = {(memory.bare().isEmpty() ? memory.value(u"current"_s).value_or(u"512"_s) : memory.bare())
                 .toLongLong()};
     const QString cpu = text(config.value("cpu"_L1)); // with its flags: they are asked for, too
-    vm->cpuType = cpu.startsWith(kCpuType) ? cpu.sliced(kCpuType.size()) : cpu;
-    vm->ipConfig = text(config.value("ipconfig0"_L1));
+    vm->proxmox.cpuType = cpu.startsWith(kCpuType) ? cpu.sliced(kCpuType.size()) : cpu;
+    vm->addressing = text(config.value("ipconfig0"_L1));
+    vm->address = firstAddressOf(vm->addressing);
     vm->digest = text(config.value("digest"_L1));
     vm->storages = storagesOf(config, volume);
     for (int card = 0; card < 32; ++card) {
@@ -406,7 +421,7 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
     for (const QString &key : config.keys()) {
         const PropertyString disk = PropertyString::parse(text(config.value(key)));
         if (isDrivePlace(key) && disk.bare().contains("cloudinit"_L1)) {
-            vm->hasCloudInitDrive = true;
+            vm->proxmox.hasCloudInitDrive = true;
         } else if (isDrivePlace(key) && isDataDrive(disk)) {
             vm->disks.insert(
                 key, {parseDiskSize(*disk.value(u"size"_s)).value_or(0) / (1024 * 1024)});

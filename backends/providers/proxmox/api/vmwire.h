@@ -41,6 +41,10 @@ namespace castello {
     const ObservedVm &vm,
     const QStringList &taken = {});
 
+/// The first IPv4 or IPv6 address in a cloud-init `ipconfig0`: `ip=192.168.1.155/24,gw=…`; nothing
+/// when there is none (`ip=dhcp`).
+[[nodiscard]] std::optional<IpAddress> firstAddressOf(const QString &ipConfig);
+
 /// Takes over what GET …/config says; unknown keys are not looked at.
 void readVmConfig(const QJsonObject &config, ObservedVm *vm);
 /// The same, of a template.

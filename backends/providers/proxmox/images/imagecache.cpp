@@ -3,7 +3,7 @@
 #include "backends/providers/proxmox/images/imagecache.h"
 
 #include "backends/providers/proxmox/images/imageformat.h"
-#include "model/generate/talos/schematic.h"
+#include "model/providers/proxmox/talosimage.h"
 
 #include <algorithm>
 
@@ -13,23 +13,21 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using SitePointer = std::shared_ptr<Site>;
-
 constexpr auto kPatience = 900s; ///< with one deletion
 
-Async<bool> isShared(SitePointer site, HostRef host, QString storage, std::stop_token stop)
+Async<bool> isShared(ProxmoxPointer cluster, HostRef host, QString storage, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(storages, site->providers.value(host.provider)->storages(host, stop));
+    CASTELLO_CO_TRY(storages, cluster->client->storages(host, stop));
     const auto found = std::ranges::find(storages, storage, &ProxmoxStorage::name);
     co_return found != storages.end() && found->isShared;
 }
 
 Async<QList<ProxmoxVolume>> readBothKinds(
-    SitePointer site, HostRef host, QString storage, std::stop_token stop)
+    ProxmoxPointer cluster, HostRef host, QString storage, std::stop_token stop)
 {
-    const auto proxmox = site->providers.value(host.provider);
+    const auto proxmox = cluster->client;
     CASTELLO_CO_TRY(volumes, proxmox->images(host, storage, ImagePath::Iso, stop));
-    if (site->capabilities.value(host.provider).canImportImages()) {
+    if (cluster->capabilities().canImportImages()) {
         CASTELLO_CO_TRY(disks, proxmox->images(host, storage, ImagePath::Import, stop));
         volumes += disks;
     }
@@ -38,25 +36,22 @@ Async<QList<ProxmoxVolume>> readBothKinds(
 
 } // namespace
 
-Async<QList<CachedImage>> listCachedImages(std::shared_ptr<Site> site, std::stop_token stop)
+Async<QList<CachedImage>> listCachedImages(ProxmoxPointer cluster, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(ways, chooseImageWays(site, stop));
+    CASTELLO_CO_TRY(ways, chooseImageWays(cluster, stop));
     QList<CachedImage> images;
-    QSet<QString> sharedSeen; // `home/nas`
-    for (const HostRef &host : site->castle.hosts()) {
-        const QString storage = site->castle.providers.value(host.provider).imageStorage;
-        const QString key = host.provider + u'/' + storage;
-        if (sharedSeen.contains(key)) {
+    const QString storage = cluster->settings.imageStorage;
+    bool hasSeenAll = false; // a shared one, at its first host
+    for (const HostRef &host : cluster->castle.hosts()) {
+        if (host.provider != cluster->key || hasSeenAll) {
             continue;
         }
-        CASTELLO_CO_TRY(shared, isShared(site, host, storage, stop));
-        if (shared) {
-            sharedSeen.insert(key);
-        }
-        const QString needed = imageFileName(schematicOf(site->castle),
-            site->castle.versions.talos,
+        CASTELLO_CO_TRY(shared, isShared(cluster, host, storage, stop));
+        hasSeenAll = shared;
+        const QString needed = imageFileName(proxmoxSchematic(cluster->castle),
+            cluster->castle.versions.talos,
             ways.value(host, ImagePath::Import));
-        CASTELLO_CO_TRY(volumes, readBothKinds(site, host, storage, stop));
+        CASTELLO_CO_TRY(volumes, readBothKinds(cluster, host, storage, stop));
         for (const ProxmoxVolume &volume : std::as_const(volumes)) {
             const QString fileName = volume.id.section(u'/', -1);
             if (isImageFileName(fileName)) {
@@ -73,11 +68,11 @@ Async<QList<CachedImage>> listCachedImages(std::shared_ptr<Site> site, std::stop
     co_return images;
 }
 
-Async<void> removeCachedImage(std::shared_ptr<Site> site, CachedImage image, std::stop_token stop)
+Async<void> removeCachedImage(ProxmoxPointer cluster, CachedImage image, std::stop_token stop)
 {
-    const auto proxmox = site->providers.value(image.host.provider);
+    const auto proxmox = cluster->client;
     CASTELLO_CO_TRY(task, proxmox->removeVolume(image.host, image.volumeId, stop));
-    CASTELLO_CO_TRY(outcome, proxmox->await(task, site->clock, kPatience, {}, stop));
+    CASTELLO_CO_TRY(outcome, proxmox->await(task, cluster->clock, kPatience, {}, stop));
     co_return {};
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 
 #include <functional>
 
@@ -26,11 +26,11 @@ struct CachedImage
 
 /// Ours by their names, over all hosts of the castle, each once. Errors: as the provider's.
 [[nodiscard]] Async<QList<CachedImage>> listCachedImages(
-    std::shared_ptr<Site> site, std::stop_token stop);
+    ProxmoxPointer cluster, std::stop_token stop);
 
 /// Deletes one and waits until it is gone. Errors: PermissionDenied (Datastore.Allocate is needed),
 /// and as the provider's.
 [[nodiscard]] Async<void> removeCachedImage(
-    std::shared_ptr<Site> site, CachedImage image, std::stop_token stop);
+    ProxmoxPointer cluster, CachedImage image, std::stop_token stop);
 
 } // namespace castello

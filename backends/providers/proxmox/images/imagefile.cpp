@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/images/imagefile.h"
 
-#include "model/generate/talos/schematic.h"
+#include "model/providers/proxmox/talosimage.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -10,7 +10,7 @@
 
 #include <utility>
 
-namespace castello::steps {
+namespace castello::proxmox {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -24,13 +24,17 @@ struct Text
 
 /// Under a name of this process's own until it is complete.
 Async<void> download(
-    SitePointer site, ImagePath way, QString path, StepContext *context, std::stop_token stop)
+    ProxmoxPointer cluster, ImagePath way, QString path, StepNotes *context, std::stop_token stop)
 {
     const QString part = u"%1.%2.part"_s.arg(path).arg(QCoreApplication::applicationPid());
     const HttpFile target {
         part, reportPercent(context, Text::tr("this computer to download the image: %1 %"))};
-    const auto fetched = co_await site->factory->fetchImage(
-        schematicId(schematicOf(site->castle)), site->castle.versions.talos, way, target, stop);
+    const auto fetched
+        = co_await cluster->factory.fetchImage(schematicId(proxmoxSchematic(cluster->castle)),
+            cluster->castle.versions.talos,
+            factoryFile(way),
+            target,
+            stop);
     const bool isInPlace = fetched && (QFile::rename(part, path) || QFile::exists(path));
     QFile::remove(part); // what is left of it
     if (isInPlace || !fetched) {
@@ -42,30 +46,30 @@ Async<void> download(
 } // namespace
 
 Async<QString> fetchToUs(
-    SitePointer site, ImagePath way, QString file, StepContext *context, std::stop_token stop)
+    ProxmoxPointer cluster, ImagePath way, QString file, StepNotes *context, std::stop_token stop)
 {
-    const QString path = site->imageFolder + u'/' + file;
-    while (site->imagesOnTheirWay.contains(file)) {
+    const QString path = cluster->images->path + u'/' + file;
+    while (cluster->images->onTheirWay.contains(file)) {
         context->report(Text::tr("this computer to download the image for another host"));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(1s, stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(1s, stop));
     }
     if (QFile::exists(path)) {
         co_return path;
     }
-    if (!QDir().mkpath(site->imageFolder)) {
+    if (!QDir().mkpath(cluster->images->path)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("the folder %1 cannot be made").arg(site->imageFolder));
+            Text::tr("the folder %1 cannot be made").arg(cluster->images->path));
     }
-    site->imagesOnTheirWay.insert(file);
-    const auto downloaded = co_await download(site, way, path, context, stop);
-    site->imagesOnTheirWay.remove(file);
+    cluster->images->onTheirWay.insert(file);
+    const auto downloaded = co_await download(cluster, way, path, context, stop);
+    cluster->images->onTheirWay.remove(file);
     if (!downloaded) {
         co_return std::unexpected(downloaded.error());
     }
     co_return path;
 }
 
-HttpProgress reportPercent(StepContext *context, const QString &text)
+HttpProgress reportPercent(StepNotes *context, const QString &text)
 {
     return [context, text, last = -1](qint64 done, qint64 total) mutable {
         const int percent = total > 0 ? int(100 * done / total) : 0;
@@ -75,4 +79,4 @@ HttpProgress reportPercent(StepContext *context, const QString &text)
     };
 }
 
-} // namespace castello::steps
+} // namespace castello::proxmox

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/images/imageformat.h"
 
-#include "backends/providers/proxmox/capabilities.h"
-
 #include <algorithm>
 
 namespace castello {
@@ -11,7 +9,7 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 ImagePath imageWayOn(
-    const Provider &provider, const ProxmoxCapabilities &server, const QStringList &content)
+    const ProxmoxSettings &provider, const ProxmoxCapabilities &server, const QStringList &content)
 {
     if (provider.image != ImagePath::Auto) {
         return provider.image;
@@ -37,29 +35,25 @@ QMap<QString, QStringList> contentOn(const ProxmoxInventory &inventory, const QS
 
 } // namespace
 
-Async<QMap<HostRef, ImagePath>> chooseImageWays(std::shared_ptr<Site> site, std::stop_token stop)
+Async<QMap<HostRef, ImagePath>> chooseImageWays(ProxmoxPointer cluster, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(learnCapabilities(site, stop));
+    CASTELLO_CO_CHECK(learnRelease(cluster, stop));
     QMap<HostRef, ImagePath> ways;
-    for (const auto &[key, provider] : site->castle.providers.asKeyValueRange()) {
-        if (!provider.templateVm.isEmpty()) {
-            continue;
+    const ProxmoxSettings &settings = cluster->settings;
+    if (!settings.templateVm.isEmpty()) {
+        co_return ways;
+    }
+    const ProxmoxCapabilities server = cluster->capabilities();
+    QMap<QString, QStringList> content;
+    if (settings.image == ImagePath::Auto && server.canImportImages()) {
+        if (cluster->inventory.hosts.isEmpty()) {
+            CASTELLO_CO_TRY(inventory, cluster->client->inventory(stop));
+            cluster->inventory = inventory;
         }
-        const ProxmoxCapabilities server = site->capabilities.value(key);
-        QMap<QString, QStringList> content;
-        if (provider.image == ImagePath::Auto && server.canImportImages()) {
-            if (!site->inventories.contains(key)) {
-                CASTELLO_CO_TRY(inventory, site->providers.value(key)->inventory(stop));
-                site->inventories.insert(key, inventory);
-            }
-            content = contentOn(site->inventories.value(key), provider.imageStorage);
-        }
-        for (const Machine &machine : std::as_const(site->machines)) {
-            if (machine.host.provider == key) {
-                ways.insert(
-                    machine.host, imageWayOn(provider, server, content.value(machine.host.host)));
-            }
-        }
+        content = contentOn(cluster->inventory, settings.imageStorage);
+    }
+    for (const HostRef &host : std::as_const(cluster->hosts)) {
+        ways.insert(host, imageWayOn(settings, server, content.value(host.host)));
     }
     co_return ways;
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 
 /// How machines come by their system disk where no template is named.
 
@@ -12,11 +12,11 @@ namespace castello {
 /// where release and image storage take such, else the ISO. `content` is what the image storage
 /// takes there; empty when it is not known.
 [[nodiscard]] ImagePath imageWayOn(
-    const Provider &provider, const ProxmoxCapabilities &server, const QStringList &content);
+    const ProxmoxSettings &provider, const ProxmoxCapabilities &server, const QStringList &content);
 
-/// The same for every host that the castle's machines are on, of providers that name no template.
-/// One request for each provider that leaves it open. Errors: those of the providers.
+/// The same for every host that the castle's machines are on; empty where they are cloned. One
+/// request where the castle leaves it open. Errors: those of the server.
 [[nodiscard]] Async<QMap<HostRef, ImagePath>> chooseImageWays(
-    std::shared_ptr<Site> site, std::stop_token stop);
+    ProxmoxPointer cluster, std::stop_token stop);
 
 } // namespace castello

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 
 /// Whether an image that a storage lists is one: a download shows when it is complete, but what is
 /// uploaded or copied there by hand shows from its first byte on. Source: pve-storage 9.1
@@ -26,15 +26,15 @@ struct ImageState
     std::optional<Upid> copy {}; ///< what may bring it, as far as the token sees such tasks
 };
 
-/// What a provider's hosts are copying, asked once for several looks.
+/// What the hosts are copying, asked once for several looks.
 struct CopiesSeen
 {
-    QMap<QString, QList<Upid>> copies; ///< by provider, of every host that is up
-    QMap<QString, QDateTime> now; ///< by provider, its clock; invalid when it does not tell
+    std::optional<QList<Upid>> copies {}; ///< of every host that is up; nothing = not asked yet
+    QDateTime now {}; ///< the server's clock; invalid when it does not tell
 };
 
 /// Looks for it on the castle's image storage there. Errors: those of listing it.
-[[nodiscard]] Async<ImageState> lookAtImage(std::shared_ptr<Site> site,
+[[nodiscard]] Async<ImageState> lookAtImage(ProxmoxPointer cluster,
     HostRef host,
     QString file,
     std::shared_ptr<CopiesSeen> seen,

@@ -123,7 +123,7 @@ QString grantNote(const QString &who, bool hasCommands)
               .arg(who);
 }
 
-QStringList setupCommands(const Provider &provider,
+QStringList setupCommands(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const QString &token,
     const ProxmoxCapabilities &server)

@@ -32,7 +32,7 @@ namespace castello {
 /// What is run once, so that there are a pool and a user with a token, whose secret Proxmox then
 /// prints; the last ones are grantCommands(). A user that these make is given the rights, too, one
 /// that was there keeps what it has. One that finds what it makes fails and does no harm.
-[[nodiscard]] QStringList setupCommands(const Provider &provider,
+[[nodiscard]] QStringList setupCommands(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const QString &token,
     const ProxmoxCapabilities &server = {});

@@ -3,6 +3,7 @@
 #include "backends/providers/proxmox/preflight/judge.h"
 
 #include "backends/providers/proxmox/preflight/hostaddresses.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 
 #include <algorithm>
 
@@ -60,7 +61,7 @@ QList<Diagnostic> judgeProvider(const Castle &castle,
         hosts.append(machine.host.host);
     }
     hosts.removeDuplicates();
-    const Provider known = castle.providers.value(provider);
+    const ProxmoxSettings known = proxmoxOf(castle.providers.value(provider));
     return preflighting::judgeBy({provider,
                known,
                machines,
@@ -73,7 +74,7 @@ QList<Diagnostic> judgeProvider(const Castle &castle,
 }
 
 QList<Diagnostic> judgeProvider(const QString &key,
-    const Provider &provider,
+    const ProxmoxSettings &provider,
     const QStringList &hosts,
     const ProviderView &view)
 {

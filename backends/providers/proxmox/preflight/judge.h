@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/preflight/preflight.h"
+#include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/providers/proxmox/preflight/rights.h"
 
 /// What the rules of the preflight share. To add a rule: a function here, called by judgeProvider.
@@ -13,7 +13,7 @@ namespace castello::preflighting {
 struct Judge
 {
     QString key; ///< of the provider
-    const Provider &provider;
+    const ProxmoxSettings &provider;
     QList<Machine> machines; ///< to be created here
     const ProviderView &view;
     QStringList hosts; ///< that are used

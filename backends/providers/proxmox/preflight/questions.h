@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/preflight/preflight.h"
+#include "backends/providers/proxmox/preflight/providerview.h"
 
 #include <functional>
 

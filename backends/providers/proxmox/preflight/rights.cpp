@@ -3,6 +3,7 @@
 #include "backends/providers/proxmox/preflight/rights.h"
 
 #include "model/castle/machine.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 
 namespace castello {
 
@@ -40,7 +41,7 @@ QStringList hostsOf(const Castle &castle, const QString &provider)
 }
 
 /// One storage may have both parts.
-void addStorages(QList<RequiredRight> &rights, const Provider &provider)
+void addStorages(QList<RequiredRight> &rights, const ProxmoxSettings &provider)
 {
     // Datastore.Audit shows what a destroyed VM left there.
     const QStringList disks {u"Datastore.AllocateSpace"_s, u"Datastore.Audit"_s};
@@ -82,10 +83,11 @@ QList<RequiredRight> requiredRights(const Castle &castle,
     const ProxmoxCapabilities &server,
     const VnetZones &zones)
 {
-    return requiredRights(castle.providers.value(key), hostsOf(castle, key), server, zones);
+    return requiredRights(
+        proxmoxOf(castle.providers.value(key)), hostsOf(castle, key), server, zones);
 }
 
-QList<RequiredRight> requiredRights(const Provider &provider,
+QList<RequiredRight> requiredRights(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const ProxmoxCapabilities &server,
     const VnetZones &zones)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/preflight/preflight.h"
+#include "backends/providers/proxmox/preflight/providerview.h"
 
 namespace castello {
 
@@ -36,7 +36,7 @@ using VnetZones = QMap<QString, QString>;
     const VnetZones &zones = {});
 
 /// The same for a provider that is yet to be used: for machines on these hosts.
-[[nodiscard]] QList<RequiredRight> requiredRights(const Provider &provider,
+[[nodiscard]] QList<RequiredRight> requiredRights(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const ProxmoxCapabilities &server = {},
     const VnetZones &zones = {});

@@ -6,8 +6,9 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-QString contentToAllow(
-    const Provider &provider, const ProxmoxCapabilities &server, const ProxmoxStorage &storage)
+QString contentToAllow(const ProxmoxSettings &provider,
+    const ProxmoxCapabilities &server,
+    const ProxmoxStorage &storage)
 {
     QStringList content = storage.content;
     content.removeAll(u"none"_s); // stands for an empty list

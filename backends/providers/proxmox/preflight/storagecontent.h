@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/preflight/preflight.h"
+#include "backends/providers/proxmox/preflight/providerview.h"
 
 namespace castello {
 
@@ -11,7 +11,8 @@ namespace castello {
 /// the provider's machines need of it, so that several such commands, one after the other, take
 /// nothing away either. Source: pve-storage 9.1 PVE::API2::Storage::Config update, qemu-server 9.2
 /// PVE::QemuServer::check_volume_storage_type.
-[[nodiscard]] QString contentToAllow(
-    const Provider &provider, const ProxmoxCapabilities &server, const ProxmoxStorage &storage);
+[[nodiscard]] QString contentToAllow(const ProxmoxSettings &provider,
+    const ProxmoxCapabilities &server,
+    const ProxmoxStorage &storage);
 
 } // namespace castello

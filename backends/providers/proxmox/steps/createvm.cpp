@@ -1,18 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/lease.h"
-#include "backends/engine/steps/steps.h"
 #include "backends/providers/proxmox/api/proxmoxerror.h"
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/steps/stepvm.h"
-#include "model/generate/talos/schematic.h"
+#include "backends/providers/proxmox/steps/vmsteps.h"
+#include "model/providers/providerkind.h"
+#include "model/providers/proxmox/talosimage.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
 
-namespace castello::steps {
+namespace castello::proxmox {
 
 using namespace Qt::StringLiterals;
 
@@ -25,47 +25,44 @@ struct Text
 
 constexpr int kLooksForBirth = 60; ///< ten minutes: copies onto one storage queue
 
-QString descriptionOf(
-    const Site &site, const Machine &machine, const std::optional<QUuid> &clone = {})
+/// `clone`: between its birth and the call that makes it the machine.
+QString descriptionOf(const StepOrder &step, const std::optional<QUuid> &clone = {})
 {
-    OwnershipClaim claim {
-        site.castleId, site.castle.name, machine.id.uuid, machine.name, {}, clone};
-    claim.bornAt = site.now();
-    if (site.lease && site.lease->machine == machine.id) {
-        claim.lease = site.lease->lease;
-    }
+    OwnershipClaim claim = step.claim;
+    claim.clone = clone;
     return withOwnershipClaim(
         Text::tr("%1 of the castle %2, made by Castello. The next line says whose "
                  "it is: leave it as it is.")
-            .arg(machine.name, site.castle.name),
+            .arg(claim.machineName, claim.castleName),
         claim);
 }
 
 } // namespace
 
-QStringList tagsOf(const Site &site, MachineRole role)
+QStringList tagsOf(const ProxmoxCluster &cluster, MachineRole role)
 {
-    return {ownershipTag(site.castleId),
+    return {ownershipTag(cluster.castleId),
         role == MachineRole::ControlPlane ? u"controlplane"_s : u"worker"_s};
 }
 
-VmSpec specOf(const Site &site, const Machine &machine, int vmid, const QString &image)
+VmSpec specOf(const ProxmoxCluster &cluster, const Machine &machine, int vmid, const QString &image)
 {
-    const Provider provider = site.castle.providers.value(machine.host.provider);
+    // Of the provider that it is drawn at, whose bridges were validated.
+    const ProxmoxSettings provider = providersOf<ProxmoxSettings>(cluster.castle)
+                                         .value(machine.host.provider, cluster.settings);
     VmSpec spec;
     static_cast<Hardware &>(spec) = machine;
     spec.host = machine.host;
     spec.vmid = vmid;
     spec.name = machine.name;
     spec.pool = provider.pool;
-    spec.description = descriptionOf(site, machine);
     spec.smbiosUuid = machine.id.uuid;
     spec.diskStorage = provider.diskStorage;
     spec.image = image;
     spec.systemDisk = machine.systemDisk;
     spec.dataDisks = machine.dataDisks.values();
     for (const MachineInterface &card : machine.interfaces) {
-        const Network network = site.castle.networks.value(card.network);
+        const Network network = cluster.castle.networks.value(card.network);
         const bool hasGateway = std::ranges::any_of(
             spec.cards, [](const VmCard &other) { return other.gateway.has_value(); });
         spec.cards.append({card.mac,
@@ -88,16 +85,16 @@ namespace {
 /// Whether a VM that was perhaps made comes in sight: looked at once the server has had time to
 /// write it down, and while it holds the VMID and may not be seen, as one does that is in the
 /// making and has not joined its pool.
-Async<bool> appears(SitePointer site, Step step, std::stop_token stop)
+Async<bool> appears(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
+    const auto proxmox = cluster->client;
     for (int look = 0; look < kLooksForBirth; ++look) {
-        CASTELLO_CO_CHECK(site->clock->sleepFor(std::chrono::seconds {10}, stop));
-        CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(step.vmid, stop));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(std::chrono::seconds {10}, stop));
+        CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
         if (isFree) {
             co_return false;
         }
-        const auto vm = co_await proxmox->readVm(*step.host, step.vmid, stop);
+        const auto vm = co_await proxmox->readVm(*step.host, vmidOf(step), stop);
         if (vm || vm.error().code != ErrorCode::PermissionDenied) {
             co_return true;
         }
@@ -106,17 +103,20 @@ Async<bool> appears(SitePointer site, Step step, std::stop_token stop)
 }
 
 /// Waits until a call that makes a VM has done so. A lost answer is settled by looking.
-Async<void> awaitBirth(
-    SitePointer site, Step step, Result<Upid> begun, StepContext *context, std::stop_token stop)
+Async<void> awaitBirth(ProxmoxPointer cluster,
+    StepOrder step,
+    Result<Upid> begun,
+    StepNotes *context,
+    std::stop_token stop)
 {
     if (begun) {
-        CASTELLO_CO_TRY(outcome, followTask(site, step, kTaskFact, *begun, context, stop));
+        CASTELLO_CO_TRY(outcome, followTask(cluster, step, kTaskFact, *begun, context, stop));
         co_return {};
     }
     if (begun.error().code == ErrorCode::UnknownOutcome) {
         context->report(
-            Text::tr("VM %1 to appear; the answer to the create call was lost").arg(step.vmid));
-        CASTELLO_CO_TRY(isThere, appears(site, step, stop));
+            Text::tr("VM %1 to appear; the answer to the create call was lost").arg(step.vm));
+        CASTELLO_CO_TRY(isThere, appears(cluster, step, stop));
         if (isThere) {
             co_return {};
         }
@@ -125,63 +125,70 @@ Async<void> awaitBirth(
 }
 
 /// Makes the VM with its disk imported from the image, or with the ISO to install it from.
-Async<void> sendCreate(
-    SitePointer site, Step step, Machine machine, StepContext *context, std::stop_token stop)
+Async<void> sendCreate(ProxmoxPointer cluster,
+    StepOrder step,
+    Machine machine,
+    StepNotes *context,
+    std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
-    const QString storage = site->castle.providers.value(step.host->provider).imageStorage;
-    const QString file
-        = imageFileName(schematicOf(site->castle), site->castle.versions.talos, step.image);
+    const auto proxmox = cluster->client;
+    const QString storage = cluster->settings.imageStorage;
+    const QString file = imageFileName(
+        proxmoxSchematic(cluster->castle), cluster->castle.versions.talos, step.image);
     CASTELLO_CO_TRY(image, proxmox->findImage(*step.host, storage, file, stop));
     if (!image) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("the image %1 is not on %2 any more; deploy again").arg(file, storage));
     }
-    const QString place = VmPlaceFact {*step.host, step.vmid}.toString();
+    const QString place = VmPlaceFact {*step.host, vmidOf(step)}.toString();
     if (const auto recorded = context->record(kCreateFact, place); !recorded) {
         co_return std::unexpected(recorded.error());
     }
-    const auto begun = co_await proxmox->createVm(specOf(*site, machine, step.vmid, *image), stop);
-    CASTELLO_CO_CHECK(awaitBirth(site, step, begun, context, stop));
+    VmSpec spec = specOf(*cluster, machine, vmidOf(step), *image);
+    spec.description = descriptionOf(step);
+    const auto begun = co_await proxmox->createVm(spec, stop);
+    CASTELLO_CO_CHECK(awaitBirth(cluster, step, begun, context, stop));
     co_return {};
 }
 
 /// The clone's name in our journal; the same again when an earlier call of this step may still come
 /// to be.
-QUuid cloneNamed(const VmPlaceFact &place, const StepContext *context)
+QUuid cloneNamed(const VmPlaceFact &place, const StepNotes *context)
 {
     const auto earlier = CloneFact::parse(context->recorded(kCloneFact).value_or(QString()));
     return earlier && earlier->place == place ? earlier->clone : QUuid::createUuid();
 }
 
 /// The template, read now. Errors: NotFound and Conflict when it is not there, or none.
-Async<void> requireTemplate(SitePointer site, Step step, std::stop_token stop)
+Async<void> requireTemplate(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)
 {
-    if (step.templateVmid == 0) {
+    if (step.original.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("there is not exactly one template %1 on %2; plan again")
-                .arg(site->castle.providers.value(step.host->provider).templateVm,
-                    step.host->toString()));
+                .arg(cluster->settings.templateVm, step.host->toString()));
     }
     CASTELLO_CO_TRY(
-        vm, providerOf(*site, step)->readVm(*step.host, step.templateVmid, std::move(stop)));
+        vm, cluster->client->readVm(*step.host, step.original.toInt(), std::move(stop)));
     if (!vm || !vm->isTemplate) {
         co_return failure(ErrorCode::Conflict,
             Text::tr("VM %1 on %2 is no template any more; plan again")
-                .arg(step.templateVmid)
+                .arg(step.original)
                 .arg(step.host->toString()));
     }
     co_return {};
 }
 
 /// Makes the VM by cloning the template; finishClone is to follow.
-Async<void> sendClone(
-    SitePointer site, Step step, Machine machine, StepContext *context, std::stop_token stop)
+Async<void> sendClone(ProxmoxPointer cluster,
+    StepOrder step,
+    Machine machine,
+    StepNotes *context,
+    std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(requireTemplate(site, step, stop));
-    const Provider provider = site->castle.providers.value(step.host->provider);
-    const auto proxmox = providerOf(*site, step);
-    const VmPlaceFact place {*step.host, step.vmid};
+    CASTELLO_CO_CHECK(requireTemplate(cluster, step, stop));
+    const ProxmoxSettings provider = cluster->settings;
+    const auto proxmox = cluster->client;
+    const VmPlaceFact place {*step.host, vmidOf(step)};
     const QUuid clone = cloneNamed(place, context);
     for (const auto &[key, value] : {std::pair(kCloneFact, CloneFact {place, clone}.toString()),
              std::pair(kCreateFact, place.toString())}) {
@@ -189,14 +196,14 @@ Async<void> sendClone(
             co_return std::unexpected(recorded.error());
         }
     }
-    site->ownClones.insert(clone, place);
+    cluster->ownClones.insert(clone, place);
     CloneSpec spec;
     spec.host = *step.host;
-    spec.templateVmid = step.templateVmid;
-    spec.vmid = step.vmid;
+    spec.templateVmid = step.original.toInt();
+    spec.vmid = vmidOf(step);
     spec.name = machine.name;
     spec.pool = provider.pool;
-    spec.description = descriptionOf(*site, machine, clone);
+    spec.description = descriptionOf(step, clone);
     spec.isLinked = provider.linkedClone.value_or(true);
     spec.diskStorage = provider.diskStorage;
     auto begun = co_await proxmox->cloneVm(spec, stop);
@@ -204,21 +211,21 @@ Async<void> sendClone(
         spec.isLinked = false; // refused at once, so that nothing was made
         begun = co_await proxmox->cloneVm(spec, stop);
     }
-    CASTELLO_CO_CHECK(awaitBirth(site, step, begun, context, stop));
+    CASTELLO_CO_CHECK(awaitBirth(cluster, step, begun, context, stop));
     co_return {};
 }
 
 bool isNoBareClone(const std::optional<ObservedVm> &vm, const Machine *machine)
 {
-    return vm && machine != nullptr && vm->smbiosUuid == machine->id.uuid;
+    return vm && machine != nullptr && vm->systemUuid == machine->id.uuid;
 }
 
 /// Makes a clone the machine: everything in one call, before it first starts.
-Async<void> finishClone(SitePointer site,
-    Step step,
+Async<void> finishClone(ProxmoxPointer cluster,
+    StepOrder step,
     Machine machine,
     ObservedVm vm,
-    StepContext *context,
+    StepNotes *context,
     std::stop_token stop)
 {
     if (vm.disks.keys() != QStringList {u"scsi0"_s}) {
@@ -227,25 +234,24 @@ Async<void> finishClone(SitePointer site,
                 "the template of %1 has the disks %2; it must have one, scsi0, with Talos on it")
                 .arg(step.host->toString(), vm.disks.keys().join(u", "_s)));
     }
+    VmSpec spec = specOf(*cluster, machine, vmidOf(step), {});
+    spec.description = descriptionOf(step);
     const auto begun
-        = co_await providerOf(*site, step)
-              ->configureClone(
-                  specOf(*site, machine, step.vmid, {}), tagsOf(*site, machine.role), vm, stop);
-    CASTELLO_CO_CHECK(followOrLook(site, step, begun, isNoBareClone, context, stop));
+        = co_await cluster->client->configureClone(spec, tagsOf(*cluster, machine.role), vm, stop);
+    CASTELLO_CO_CHECK(followOrLook(cluster, step, begun, isNoBareClone, context, stop));
     co_return {};
 }
 
 /// Sets the tags of a VM that was created. Not in the create call: a token limited to a pool may
 /// not set them there.
 Async<void> finishCreated(
-    SitePointer site, Step step, Machine machine, ObservedVm vm, std::stop_token stop)
+    ProxmoxPointer cluster, StepOrder step, Machine machine, ObservedVm vm, std::stop_token stop)
 {
-    const auto tagged
-        = co_await providerOf(*site, step)
-              ->setTags(*step.host, step.vmid, tagsOf(*site, machine.role), vm.digest, stop);
+    const auto tagged = co_await cluster->client->setTags(
+        *step.host, vmidOf(step), tagsOf(*cluster, machine.role), vm.digest, stop);
     if (!tagged && tagged.error().code == ErrorCode::UnknownOutcome) {
-        const auto now = co_await readOwnVm(site, step, stop);
-        if (now && *now && whose(*site, **now, *step.machine) == Whose::Ours) {
+        const auto now = co_await readOwnVm(cluster, step, stop);
+        if (now && *now && step.whose(**now, {}) == Whose::Ours) {
             co_return {};
         }
     }
@@ -254,40 +260,40 @@ Async<void> finishCreated(
 
 /// Waits until nobody creates or clones the VM any more.
 Async<std::optional<ObservedVm>> readUnlocked(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
     for (;;) {
-        CASTELLO_CO_TRY(vm, providerOf(*site, step)->readVm(*step.host, step.vmid, stop));
+        CASTELLO_CO_TRY(vm, cluster->client->readVm(*step.host, vmidOf(step), stop));
         // A clone in the making bears nothing of ours yet.
-        const bool isInTheMaking = vm && vm->lock == "clone"_L1 && step.templateVmid != 0;
+        const bool isInTheMaking = vm && vm->lock == "clone"_L1 && !step.original.isEmpty();
         if (!isInTheMaking) {
             vm.reset();
-            CASTELLO_CO_TRY(own, readOwnVm(site, step, stop));
+            CASTELLO_CO_TRY(own, readOwnVm(cluster, step, stop));
             if (!own || own->lock.isEmpty()) {
                 co_return own;
             }
             vm = own;
         }
-        context->report(Text::tr("VM %1 to be unlocked (%2)").arg(step.vmid).arg(vm->lock));
-        CASTELLO_CO_CHECK(site->clock->sleepFor(std::chrono::seconds {2}, stop));
+        context->report(Text::tr("VM %1 to be unlocked (%2)").arg(step.vm).arg(vm->lock));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(std::chrono::seconds {2}, stop));
     }
 }
 
 /// Why the VM that holds the VMID cannot be read. When it is hidden from us, that is noted: the
 /// next plan goes around it.
-Error explainHolder(const Step &step, StepContext *context, const Error &error)
+Error explainHolder(const StepOrder &step, StepNotes *context, const Error &error)
 {
     if (error.code != ErrorCode::PermissionDenied) {
         return error;
     }
-    const QString place = VmPlaceFact {*step.host, step.vmid}.toString();
+    const QString place = VmPlaceFact {*step.host, vmidOf(step)}.toString();
     if (const auto recorded = context->record(kTakenFact, place); !recorded) {
         return recorded.error();
     }
     return {ErrorCode::Occupied,
         Text::tr("the VMID %1 has a VM that the token may not see; deploy again, and %2 gets "
                  "another one")
-            .arg(step.vmid)
+            .arg(step.vm)
             .arg(step.subject),
         {},
         {}};
@@ -295,24 +301,25 @@ Error explainHolder(const Step &step, StepContext *context, const Error &error)
 
 } // namespace
 
-Async<QString> createVm(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> createVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    const Machine *machine = site->findMachine(*step.machine);
+    const Machine *machine = step.wantedMachine();
     if (!machine) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("%1 is not in the castle any more; plan again").arg(step.subject));
     }
-    const auto proxmox = providerOf(*site, step);
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    context->report(Text::tr("Proxmox to say whether VMID %1 is free").arg(step.vmid));
-    CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(step.vmid, stop));
-    const bool isCloned = !site->castle.providers.value(step.host->provider).templateVm.isEmpty();
+    const auto proxmox = cluster->client;
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    context->report(Text::tr("Proxmox to say whether VMID %1 is free").arg(step.vm));
+    CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
+    const bool isCloned = !cluster->settings.templateVm.isEmpty();
     if (isFree && isCloned) {
-        CASTELLO_CO_CHECK(sendClone(site, step, *machine, context, stop));
+        CASTELLO_CO_CHECK(sendClone(cluster, step, *machine, context, stop));
     } else if (isFree) {
-        CASTELLO_CO_CHECK(sendCreate(site, step, *machine, context, stop));
+        CASTELLO_CO_CHECK(sendCreate(cluster, step, *machine, context, stop));
     }
-    const auto read = co_await readUnlocked(site, step, context, stop);
+    const auto read = co_await readUnlocked(cluster, step, context, stop);
     if (!read) {
         co_return std::unexpected(
             isFree ? read.error() : explainHolder(step, context, read.error()));
@@ -322,21 +329,18 @@ Async<QString> createVm(SitePointer site, Step step, StepContext *context, std::
         co_return failure(ErrorCode::Unexpected,
             Text::tr(
                 "VM %1 was created and is not there; look at its task in Proxmox and deploy again")
-                .arg(step.vmid));
-    }
-    if (const auto other = othersLease(*site, {*vm})) {
-        co_return refuse(*other); // who was quicker by a moment
+                .arg(step.vm));
     }
     if (vm->isOwnClone) {
-        CASTELLO_CO_CHECK(finishClone(site, step, *machine, *vm, context, stop));
-    } else if (whose(*site, *vm, *step.machine) == Whose::Unfinished) {
-        CASTELLO_CO_CHECK(finishCreated(site, step, *machine, *vm, stop));
+        CASTELLO_CO_CHECK(finishClone(cluster, step, *machine, *vm, context, stop));
+    } else if (step.whose(*vm, {}) == Whose::Unfinished) {
+        CASTELLO_CO_CHECK(finishCreated(cluster, step, *machine, *vm, stop));
     }
-    CASTELLO_CO_TRY(finished, readExistingVm(site, step, stop));
-    if (whose(*site, finished, *step.machine) != Whose::Ours) {
+    CASTELLO_CO_TRY(finished, readExistingVm(cluster, step, stop));
+    if (step.whose(finished, {}) != Whose::Ours) {
         co_return notOurs(step);
     }
-    co_return Text::tr("is VM %1 on %2").arg(step.vmid).arg(step.host->toString());
+    co_return Text::tr("is VM %1 on %2").arg(step.vm).arg(step.host->toString());
 }
 
-} // namespace castello::steps
+} // namespace castello::proxmox

@@ -12,15 +12,13 @@
 
 /// What steps write into the journal, for the run that comes after an interrupted one.
 
-namespace castello::steps {
+namespace castello::proxmox {
 
 inline constexpr QLatin1StringView kTaskFact("task"); ///< a task that was begun, and where
 inline constexpr QLatin1StringView kCreateFact("create"); ///< where a create call was sent
 inline constexpr QLatin1StringView kCloneFact("clone"); ///< what a clone call was sent with
 inline constexpr QLatin1StringView kTakenFact("taken"); ///< where a hidden VM was in the way
 inline constexpr QLatin1StringView kDestroyFact("destroy"); ///< of what a destroy call was sent
-inline constexpr QLatin1StringView kBootstrapFact(
-    "bootstrap"); ///< machine that was told to begin etcd
 
 /// `home/UPID:pve:…`: the provider stands there because two may each have a host `pve`.
 struct TaskFact
@@ -91,4 +89,4 @@ struct CloneFact
     }
 };
 
-} // namespace castello::steps
+} // namespace castello::proxmox

@@ -8,7 +8,7 @@
 
 #include <QCoreApplication>
 
-namespace castello::steps {
+namespace castello::proxmox {
 
 namespace {
 
@@ -31,13 +31,14 @@ struct Text
 };
 
 /// Waits for shutdowns of the VM that hold its lock, for longer than a lock is waited for.
-Async<void> awaitShutdown(SitePointer site, Step step, std::stop_token stop)
+Async<void> awaitShutdown(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
+    const auto proxmox = cluster->client;
     CASTELLO_CO_TRY(tasks, proxmox->runningTaskIds(*step.host, stop));
     for (const Upid &task : std::as_const(tasks)) {
-        if (task.type == "qmshutdown"_L1 && task.id == QString::number(step.vmid)) {
-            const auto ended = co_await proxmox->await(task, site->clock, step.deadline, {}, stop);
+        if (task.type == "qmshutdown"_L1 && task.id == step.vm) {
+            const auto ended
+                = co_await proxmox->await(task, cluster->clock, step.deadline, {}, stop);
             if (!ended && ended.error().code == ErrorCode::Cancelled) {
                 co_return std::unexpected(ended.error());
             }
@@ -48,35 +49,35 @@ Async<void> awaitShutdown(SitePointer site, Step step, std::stop_token stop)
 
 /// Also while a shutdown is under way. Under HA nothing can be overruled: the manager stops the VM
 /// when the shutdown has ended. Source: qemu-server 9.2 PVE::API2::Qemu vm_stop.
-Async<Upid> pullPlug(SitePointer site, Step step, std::stop_token stop)
+Async<Upid> pullPlug(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
+    const auto proxmox = cluster->client;
     auto how = ProxmoxClient::Stop::Plain;
-    if (site->capabilities.value(step.host->provider).canOverruleShutdown()) {
-        CASTELLO_CO_TRY(power, proxmox->power(*step.host, step.vmid, stop));
+    if (cluster->capabilities().canOverruleShutdown()) {
+        CASTELLO_CO_TRY(power, proxmox->power(*step.host, vmidOf(step), stop));
         how = power.isUnderHa ? how : ProxmoxClient::Stop::OverruleShutdown;
     } else {
-        CASTELLO_CO_CHECK(awaitShutdown(site, step, stop));
+        CASTELLO_CO_CHECK(awaitShutdown(cluster, step, stop));
     }
-    auto begun = co_await proxmox->stopVm(*step.host, step.vmid, how, stop);
+    auto begun = co_await proxmox->stopVm(*step.host, vmidOf(step), how, stop);
     co_return begun;
 }
 
-Async<Upid> requestSwitch(SitePointer site, Step step, Switch how, std::stop_token stop)
+Async<Upid> requestSwitch(ProxmoxPointer cluster, StepOrder step, Switch how, std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
+    const auto proxmox = cluster->client;
     switch (how) {
     case Switch::Start:
-        return proxmox->startVm(*step.host, step.vmid, std::move(stop));
+        return proxmox->startVm(*step.host, vmidOf(step), std::move(stop));
     case Switch::ShutDown:
-        return proxmox->shutDownVm(*step.host, step.vmid, kShutdownPatience, std::move(stop));
+        return proxmox->shutDownVm(*step.host, vmidOf(step), kShutdownPatience, std::move(stop));
     case Switch::Stop:
         break;
     }
-    return pullPlug(std::move(site), std::move(step), std::move(stop));
+    return pullPlug(std::move(cluster), std::move(step), std::move(stop));
 }
 
-std::unexpected<Error> leftByHa(const Step &step, const VmPower &power)
+std::unexpected<Error> leftByHa(const StepOrder &step, const VmPower &power)
 {
     return failure(ErrorCode::Conflict,
         power.hasHaGivenUp()
@@ -84,22 +85,21 @@ std::unexpected<Error> leftByHa(const Step &step, const VmPower &power)
                        "neither on nor off. Have an administrator see why (Datacenter, HA) and run "
                        "“ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this "
                        "again")
-                  .arg(step.vmid)
+                  .arg(step.vm)
             : Text::tr("Proxmox's HA manager leaves VM %1 as it is, whatever it is asked for. See "
                        "under Datacenter, HA that it is active and armed, then run this again")
-                  .arg(step.vmid),
+                  .arg(step.vm),
         power.haState);
 }
 
 } // namespace
 
-std::shared_ptr<const ProxmoxClient> providerOf(const Site &site, const Step &step)
-{
-    return site.providers.value(step.host->provider);
-}
-
-Async<TaskOutcome> followTask(
-    SitePointer site, Step step, QString key, Upid task, StepContext *context, std::stop_token stop)
+Async<TaskOutcome> followTask(ProxmoxPointer cluster,
+    StepOrder step,
+    QString key,
+    Upid task,
+    StepNotes *context,
+    std::stop_token stop)
 {
     const TaskFact fact {step.host->provider, task};
     if (const auto recorded = context->record(key, fact.toString()); !recorded) {
@@ -107,7 +107,7 @@ Async<TaskOutcome> followTask(
     }
     const TaskProgress progress = [context](const QStringList &lines) { context->relay(lines); };
     CASTELLO_CO_TRY(
-        outcome, providerOf(*site, step)->await(task, site->clock, step.deadline, progress, stop));
+        outcome, cluster->client->await(task, cluster->clock, step.deadline, progress, stop));
     for (const QString &warning : std::as_const(outcome.warnings)) {
         context->warn(warning);
     }
@@ -115,7 +115,7 @@ Async<TaskOutcome> followTask(
 }
 
 Async<void> awaitEarlierTask(
-    SitePointer site, Step step, QString key, StepContext *context, std::stop_token stop)
+    ProxmoxPointer cluster, StepOrder step, QString key, StepNotes *context, std::stop_token stop)
 {
     const auto text = context->recorded(key);
     if (!text) {
@@ -128,7 +128,7 @@ Async<void> awaitEarlierTask(
     context->report(
         QCoreApplication::translate("castello::VmSteps", "the task of an interrupted run to end"));
     const auto outcome
-        = co_await providerOf(*site, step)->await(fact->task, site->clock, step.deadline, {}, stop);
+        = co_await cluster->client->await(fact->task, cluster->clock, step.deadline, {}, stop);
     if (!outcome && outcome.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(outcome.error());
     }
@@ -136,7 +136,7 @@ Async<void> awaitEarlierTask(
 }
 
 Async<void> switchVm(
-    SitePointer site, Step step, Switch how, StepContext *context, std::stop_token stop)
+    ProxmoxPointer cluster, StepOrder step, Switch how, StepNotes *context, std::stop_token stop)
 {
     const bool isStart = how == Switch::Start;
     const VmCondition isDone = [isStart](const std::optional<ObservedVm> &vm, const Machine *) {
@@ -145,8 +145,9 @@ Async<void> switchVm(
     const auto patience
         = how == Switch::ShutDown ? kShutdownPatience + kLookPatience : kLookPatience;
     for (int request = 1;; ++request) {
-        const auto begun = co_await requestSwitch(site, step, how, stop);
-        const auto done = co_await followOrLook(site, step, begun, isDone, context, stop, patience);
+        const auto begun = co_await requestSwitch(cluster, step, how, stop);
+        const auto done
+            = co_await followOrLook(cluster, step, begun, isDone, context, stop, patience);
         const bool isUpToHa = begun && isHaRequest(*begun);
         if (!done && !isUpToHa) {
             co_return std::unexpected(done.error());
@@ -155,9 +156,9 @@ Async<void> switchVm(
             co_return {};
         }
         if (!done) { // it had given the VM up; somebody may have told it to go on right now
-            CASTELLO_CO_CHECK(site->clock->sleepFor(kHaTurn, stop));
+            CASTELLO_CO_CHECK(cluster->clock->sleepFor(kHaTurn, stop));
         }
-        CASTELLO_CO_TRY(power, providerOf(*site, step)->power(*step.host, step.vmid, stop));
+        CASTELLO_CO_TRY(power, cluster->client->power(*step.host, vmidOf(step), stop));
         if (isStart ? power.staysOn() : power.staysOff()) {
             co_return {};
         }
@@ -167,8 +168,8 @@ Async<void> switchVm(
         if (request == kRequests) {
             co_return std::unexpected(done.error());
         }
-        CASTELLO_CO_CHECK(readExistingVm(site, step, stop)); // it may be another one by now
+        CASTELLO_CO_CHECK(readExistingVm(cluster, step, stop)); // it may be another one by now
     }
 }
 
-} // namespace castello::steps
+} // namespace castello::proxmox

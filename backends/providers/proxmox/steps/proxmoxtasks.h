@@ -2,25 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/steps/steps.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 
-namespace castello::steps {
-
-/// The client of the step's provider. Precondition: the step has a host.
-[[nodiscard]] std::shared_ptr<const ProxmoxClient> providerOf(const Site &site, const Step &step);
+namespace castello::proxmox {
 
 /// Journals the task under `key` and waits until it has ended well; passes on what it warned of.
-[[nodiscard]] Async<TaskOutcome> followTask(SitePointer site,
-    Step step,
+[[nodiscard]] Async<TaskOutcome> followTask(ProxmoxPointer cluster,
+    StepOrder step,
     QString key,
     Upid task,
-    StepContext *context,
+    StepNotes *context,
     std::stop_token stop);
 
 /// Waits for the task that an interrupted run had journalled under `key`, however it ends: what
 /// came of it is then looked at.
 [[nodiscard]] Async<void> awaitEarlierTask(
-    SitePointer site, Step step, QString key, StepContext *context, std::stop_token stop);
+    ProxmoxPointer cluster, StepOrder step, QString key, StepNotes *context, std::stop_token stop);
 
 /// How a step changes whether its VM is on.
 enum class Switch {
@@ -33,6 +30,6 @@ enum class Switch {
 /// it. Precondition: the VM was read right before and is ours. Errors: also Conflict when the HA
 /// manager does not do what it is asked for.
 [[nodiscard]] Async<void> switchVm(
-    SitePointer site, Step step, Switch how, StepContext *context, std::stop_token stop);
+    ProxmoxPointer cluster, StepOrder step, Switch how, StepNotes *context, std::stop_token stop);
 
-} // namespace castello::steps
+} // namespace castello::proxmox

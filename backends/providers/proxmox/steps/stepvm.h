@@ -2,43 +2,32 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
-#include "backends/run/stepexecutor.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 
 #include <functional>
 
 /// The VM that a step is about: read, proven to be ours, and watched while a change comes about.
 
-namespace castello::steps {
+namespace castello::proxmox {
 
-using SitePointer = std::shared_ptr<Site>;
-
-/// Whose a VM is, judged by itself alone, right before something is done to it.
-enum class Whose { Ours, Unfinished, NotOurs };
-
-[[nodiscard]] Whose whose(const Site &site, const ObservedVm &vm, const MachineId &machine);
 [[nodiscard]] std::unexpected<Error> notOurs(const Step &step);
 
 /// The step's VM, read now; nothing when it is gone. Errors: Conflict when it is not ours;
 /// NotFound when it is on another host, and onItsWay while it is moved there, which whoever carries
 /// the step out settles (stepattempts.h).
 [[nodiscard]] Async<std::optional<ObservedVm>> readOwnVm(
-    SitePointer site, Step step, std::stop_token stop);
+    ProxmoxPointer cluster, StepOrder step, std::stop_token stop);
 
 /// As readOwnVm for steps that need the VM to be there. Errors: also NotFound.
-[[nodiscard]] Async<ObservedVm> readExistingVm(SitePointer site, Step step, std::stop_token stop);
+[[nodiscard]] Async<ObservedVm> readExistingVm(
+    ProxmoxPointer cluster, StepOrder step, std::stop_token stop);
 
 /// As readOwnVm, right before something is taken away: judged among all VMs of the provider, so
 /// that a restored backup or a clone that came meanwhile is noticed. Of the others those are read
 /// that are new or look different; the VM itself always, and last: what Proxmox offers no
 /// compare-and-set for shall follow at once.
 [[nodiscard]] Async<std::optional<ObservedVm>> readProvenVm(
-    SitePointer site, Step step, std::stop_token stop);
-
-/// Writes on the VM which config it is about to be given: from then on it may be configured, and so
-/// have data and be an etcd member, also when it does not answer.
-[[nodiscard]] Async<void> noteConfig(
-    SitePointer site, Step step, Secret config, std::stop_token stop);
+    ProxmoxPointer cluster, StepOrder step, std::stop_token stop);
 
 /// Whether a VM (nothing = gone) is as a step wants it; `machine` may be null.
 using VmCondition
@@ -47,12 +36,12 @@ using VmCondition
 /// Follows the task of a change. When the answer to the change was lost nobody knows the task: then
 /// it is looked whether the VM comes to be as the step wants it; nothing is sent again. Returns
 /// what the task said, as far as there is a task. `patience`: how long it is looked for.
-[[nodiscard]] Async<TaskOutcome> followOrLook(SitePointer site,
-    Step step,
+[[nodiscard]] Async<TaskOutcome> followOrLook(ProxmoxPointer cluster,
+    StepOrder step,
     Result<Upid> begun,
     VmCondition isDone,
-    StepContext *context,
+    StepNotes *context,
     std::stop_token stop,
     std::chrono::seconds patience = std::chrono::seconds(40));
 
-} // namespace castello::steps
+} // namespace castello::proxmox

@@ -1,18 +1,20 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/steps/steps.h"
+#include "backends/providers/proxmox/steps/vmsteps.h"
+
 #include "backends/providers/proxmox/orphanedvolumes.h"
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/steps/stepvm.h"
 #include "model/plan/drift.h"
 #include "model/providers/proxmox/machinedisks.h"
+#include "model/providers/proxmox/vmdrift.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
 
-namespace castello::steps {
+namespace castello::proxmox {
 
 using namespace Qt::StringLiterals;
 
@@ -45,35 +47,35 @@ bool isGone(const std::optional<ObservedVm> &vm, const Machine *)
 }
 
 /// A VM that is off may be about to be started again by the HA manager.
-Async<bool> staysOff(SitePointer site, Step step, ObservedVm vm, std::stop_token stop)
+Async<bool> staysOff(ProxmoxPointer cluster, StepOrder step, ObservedVm vm, std::stop_token stop)
 {
     if (vm.isRunning) {
         co_return false;
     }
-    CASTELLO_CO_TRY(power, providerOf(*site, step)->power(*step.host, step.vmid, stop));
+    CASTELLO_CO_TRY(power, cluster->client->power(*step.host, vmidOf(step), stop));
     co_return power.staysOff();
 }
 
 /// Precondition: the VM was read right before and is ours.
 Async<void> destroyInSpiteOfHa(
-    SitePointer site, Step step, StepContext *context, std::stop_token stop)
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
+    const auto proxmox = cluster->client;
     for (int attempt = 1;; ++attempt) {
-        const auto begun = co_await proxmox->destroyVm(*step.host, step.vmid, stop);
-        const auto done = co_await followOrLook(site, step, begun, isGone, context, stop);
+        const auto begun = co_await proxmox->destroyVm(*step.host, vmidOf(step), stop);
+        const auto done = co_await followOrLook(cluster, step, begun, isGone, context, stop);
         if (done) {
             co_return {};
         }
         if (done.error().code != ErrorCode::Conflict || attempt == kDestroyAttempts) {
             co_return std::unexpected(done.error());
         }
-        const auto power = co_await proxmox->power(*step.host, step.vmid, stop);
+        const auto power = co_await proxmox->power(*step.host, vmidOf(step), stop);
         if (!power || !power->isUnderHa || !power->isRunning) {
             co_return std::unexpected(done.error());
         }
-        CASTELLO_CO_CHECK(switchVm(site, step, Switch::Stop, context, stop));
-        CASTELLO_CO_TRY(vm, readProvenVm(site, step, stop));
+        CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Stop, context, stop));
+        CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
         if (!vm) {
             co_return {};
         }
@@ -82,73 +84,75 @@ Async<void> destroyInSpiteOfHa(
 
 } // namespace
 
-Async<QString> configureVm(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> configureVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    const Machine *machine = site->findMachine(*step.machine);
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    CASTELLO_CO_TRY(vm, readExistingVm(site, step, stop));
+    const Machine *machine = step.wantedMachine();
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     if (machine == nullptr || isAsAsked(vm, machine)) {
         co_return Text::tr("is as the castle says");
     }
-    VmSpec spec = specOf(*site, *machine, step.vmid, {});
+    VmSpec spec = specOf(*cluster, *machine, vmidOf(step), {});
     spec.host = *step.host; // it stays where it is
     const auto begun
-        = co_await providerOf(*site, step)->changeVm(spec, furtherDisks(*machine, vm), vm, stop);
-    CASTELLO_CO_CHECK(followOrLook(site, step, begun, isAsAsked, context, stop));
+        = co_await cluster->client->changeVm(spec, furtherDisks(*machine, vm), vm, stop);
+    CASTELLO_CO_CHECK(followOrLook(cluster, step, begun, isAsAsked, context, stop));
     co_return Text::tr("has %n core(s) and %1", nullptr, machine->cores)
         .arg(machine->memory.toString());
 }
 
-Async<QString> resizeDisk(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> resizeDisk(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    const Machine *machine = site->findMachine(*step.machine);
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    CASTELLO_CO_TRY(vm, readExistingVm(site, step, stop));
+    const Machine *machine = step.wantedMachine();
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     const QList<DiskMatch> disks = machine ? disksToGrow(*machine, vm) : QList<DiskMatch>();
     QStringList sizes;
     for (const DiskMatch &disk : disks) {
         if (!sizes.isEmpty()) { // the last one changed the configuration
-            CASTELLO_CO_TRY(now, readExistingVm(site, step, stop));
+            CASTELLO_CO_TRY(now, readExistingVm(cluster, step, stop));
             vm = now;
         }
-        const auto begun
-            = co_await providerOf(*site, step)
-                  ->resizeDisk(*step.host, step.vmid, disk.place, disk.asked, vm.digest, stop);
+        const auto begun = co_await cluster->client->resizeDisk(
+            *step.host, vmidOf(step), disk.place, disk.asked, vm.digest, stop);
         const VmCondition hasGrown
             = [disk](const std::optional<ObservedVm> &seen, const Machine *) {
                   return seen && seen->disks.value(disk.place) >= disk.asked;
               };
-        CASTELLO_CO_CHECK(followOrLook(site, step, begun, hasGrown, context, stop));
+        CASTELLO_CO_CHECK(followOrLook(cluster, step, begun, hasGrown, context, stop));
         sizes.append(disk.asked.toString());
     }
     co_return sizes.isEmpty() ? Text::tr("is large enough")
                               : Text::tr("has %1").arg(sizes.join(", "_L1));
 }
 
-Async<QString> startVm(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> startVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    CASTELLO_CO_TRY(vm, readExistingVm(site, step, stop));
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     if (vm.isRunning) {
-        CASTELLO_CO_TRY(power, providerOf(*site, step)->power(*step.host, step.vmid, stop));
+        CASTELLO_CO_TRY(power, cluster->client->power(*step.host, vmidOf(step), stop));
         if (power.staysOn()) {
             co_return Text::tr("runs already");
         }
     }
-    CASTELLO_CO_CHECK(switchVm(site, step, Switch::Start, context, stop));
+    CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Start, context, stop));
     co_return Text::tr("runs");
 }
 
-Async<QString> ejectIso(SitePointer site, Step step, StepContext *, std::stop_token stop)
+Async<QString> ejectIso(ProxmoxPointer cluster, StepOrder step, StepNotes *, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(vm, readExistingVm(site, step, stop));
+    CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     if (vm.iso.isEmpty()) {
         co_return Text::tr("has no ISO in its drive");
     }
     const auto ejected
-        = co_await providerOf(*site, step)->ejectIso(*step.host, step.vmid, vm.digest, stop);
+        = co_await cluster->client->ejectIso(*step.host, vmidOf(step), vm.digest, stop);
     if (!ejected && ejected.error().code == ErrorCode::UnknownOutcome) {
-        CASTELLO_CO_TRY(now, readExistingVm(site, step, stop));
+        CASTELLO_CO_TRY(now, readExistingVm(cluster, step, stop));
         if (now.iso.isEmpty()) {
             co_return Text::tr("starts from its disk alone");
         }
@@ -159,57 +163,57 @@ Async<QString> ejectIso(SitePointer site, Step step, StepContext *, std::stop_to
     co_return Text::tr("starts from its disk alone");
 }
 
-Async<QString> shutDownVm(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> shutDownVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    CASTELLO_CO_TRY(vm, readExistingVm(site, step, stop));
-    CASTELLO_CO_TRY(isOff, staysOff(site, step, vm, stop));
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
+    CASTELLO_CO_TRY(isOff, staysOff(cluster, step, vm, stop));
     if (!isOff) {
-        CASTELLO_CO_CHECK(awaitEtcdElsewhere(site, step, context, stop));
+        CASTELLO_CO_CHECK(step.beforeShutdown());
         context->report(Text::tr("the machine to shut down"));
-        CASTELLO_CO_CHECK(switchVm(site, step, Switch::ShutDown, context, stop));
+        CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::ShutDown, context, stop));
     }
-    site->livingAddresses.remove(*step.machine);
     co_return Text::tr("is off");
 }
 
-Async<QString> stopVm(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> stopVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    CASTELLO_CO_TRY(vm, readProvenVm(site, step, stop));
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
     if (!vm) {
         co_return Text::tr("is off");
     }
-    CASTELLO_CO_TRY(isOff, staysOff(site, step, *vm, stop));
+    CASTELLO_CO_TRY(isOff, staysOff(cluster, step, *vm, stop));
     if (!isOff) {
-        CASTELLO_CO_CHECK(switchVm(site, step, Switch::Stop, context, stop));
+        CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Stop, context, stop));
     }
     co_return Text::tr("is off");
 }
 
-Async<QString> destroyVm(SitePointer site, Step step, StepContext *context, std::stop_token stop)
+Async<QString> destroyVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
-    const auto proxmox = providerOf(*site, step);
-    CASTELLO_CO_CHECK(awaitEarlierTask(site, step, kTaskFact, context, stop));
-    CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(step.vmid, stop));
+    const auto proxmox = cluster->client;
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
     if (isFree) {
         co_return Text::tr("is gone");
     }
-    CASTELLO_CO_TRY(vm, readProvenVm(site, step, stop));
+    CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
     if (!vm) {
         co_return Text::tr("is gone");
     }
-    const DestroyFact fact {{*step.host, step.vmid}, vm->storages};
+    const DestroyFact fact {{*step.host, vmidOf(step)}, vm->storages};
     if (const auto recorded = context->record(kDestroyFact, fact.toString()); !recorded) {
         co_return std::unexpected(recorded.error());
     }
-    CASTELLO_CO_CHECK(destroyInSpiteOfHa(site, step, context, stop));
-    site->livingAddresses.remove(*step.machine);
-    site->observedVms.remove(*step.machine);
-    CASTELLO_CO_TRY(left, findLeftVolumes(site, fact, stop));
+    CASTELLO_CO_CHECK(destroyInSpiteOfHa(cluster, step, context, stop));
+    CASTELLO_CO_TRY(left, findLeftVolumes(cluster, fact, stop));
     co_return left.isEmpty() ? Text::tr("is gone")
                              : Text::tr("is gone; disks with its VMID are still there: %1. %2")
                                    .arg(left.join(u", "_s), adviceOnLeftVolumes());
 }
 
-} // namespace castello::steps
+} // namespace castello::proxmox

@@ -3,6 +3,7 @@
 #include "app/panels/canvas/canvasview.h"
 #include "app/window/commands/canvascommands.h"
 #include "app/window/workbench.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/sample.h"
 
 #include <QAbstractButton>
@@ -167,7 +168,7 @@ void TestDrawing::byMouse()
     drag(at(u"groups.controlplane"_s), at(u"networks.lan"_s), Qt::ShiftModifier);
     QCOMPARE(castle().groups.at(0).addresses.keys(), QStringList {u"lan"_s});
     QCOMPARE(castle().groups.at(1).addresses.keys(), QStringList {u"lan"_s});
-    QCOMPARE(castle().providers.value(u"home"_s).bridges.keys(), QStringList {u"lan"_s});
+    QCOMPARE(proxmoxOf(castle().providers.value(u"home"_s)).bridges.keys(), QStringList {u"lan"_s});
     QVERIFY(m_workspace->session.diagnostics().size() == 1); // the endpoint
 
     const CanvasItem *header = canvas()->items()->find(u"groups.worker"_s);

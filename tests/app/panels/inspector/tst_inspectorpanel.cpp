@@ -51,7 +51,7 @@ private Q_SLOTS:
     void aLongFixIsCutAtItsEnd();
     void removesAndDuplicates();
     void showsWhatFollows();
-    void showsWhatProxmoxIsAt();
+    void showsWhatTheProviderIsAt();
     void opensTheProvidersPage();
     void followsTheDocument();
     void keepsStillWhileTheTextIsUnreadable();
@@ -391,20 +391,20 @@ void TestInspectorPanel::showVm()
     const HostRef host {u"home"_s, u"pve"_s};
     ObservedVm vm;
     vm.host = host;
-    vm.vmid = 421;
+    vm.id = u"421"_s;
     const QList<Machine> machines = machinesOf(session().castle());
     const auto machine = std::ranges::find(machines, u"worker-2"_s, &Machine::name);
     WorldView view;
     view.ownership.ours.insert(machine->id, vm);
-    view.world.tasks = {{host, u"vzdump"_s, u"421"_s, QDateTime::currentDateTime()},
+    view.world.tasks = {{host, u"backs VM 421 up"_s, u"421"_s, QDateTime::currentDateTime()},
         {host, u"imgcopy"_s, {}, QDateTime::currentDateTime()}};
     m_workspace->live.setWorld(view);
 }
 
-void TestInspectorPanel::showsWhatProxmoxIsAt()
+void TestInspectorPanel::showsWhatTheProviderIsAt()
 {
     // Whether it is there, not whether it is shown yet: that takes a turn of the event loop.
-    const auto now = [this] { return m_panel->findChild<QLabel *>(u"fact.Proxmox now"_s); };
+    const auto now = [this] { return m_panel->findChild<QLabel *>(u"fact.Provider now"_s); };
     m_workspace->selection.select(machinePath(u"worker"_s, u"worker-2"_s));
     QVERIFY(!now());
     showVm();
@@ -422,7 +422,7 @@ void TestInspectorPanel::opensTheProvidersPage()
 {
     QDesktopServices::setUrlHandler(u"https"_s, this, "keepUrl");
     const auto handler = qScopeGuard([] { QDesktopServices::unsetUrlHandler(u"https"_s); });
-    const auto button = [this] { return find(u"openInProxmox"_s); };
+    const auto button = [this] { return find(u"openProviderPage"_s); };
     m_workspace->selection.select(groupPath(u"worker"_s));
     QVERIFY(!button());
     m_workspace->selection.select(machinePath(u"worker"_s, u"worker-2"_s));

@@ -182,7 +182,7 @@ void TestProblems::asksBeforeItReaddressesWhatRuns()
     WorldView view;
     for (const Machine &machine : machinesOf(m_workspace->session.castle())) {
         ObservedVm vm;
-        vm.ipConfig = u"ip=%1/24"_s.arg(machine.address().toString());
+        vm.address = machine.address();
         view.ownership.ours.insert(machine.id, vm);
     }
     m_workspace->live.setWorld(view);
@@ -208,7 +208,7 @@ void TestProblems::asksBeforeItMovesTheApiOfWhatRuns()
     WorldView view;
     for (const Machine &machine : machinesOf(m_workspace->session.castle())) {
         ObservedVm vm;
-        vm.ipConfig = u"ip=%1/24"_s.arg(machine.address().toString());
+        vm.address = machine.address();
         view.ownership.ours.insert(machine.id, vm);
     }
     m_workspace->live.setWorld(view);

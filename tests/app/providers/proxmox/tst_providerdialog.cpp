@@ -6,13 +6,14 @@
 #include "app/widgets/noticebar.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
-#include "backends/engine/credentials.h"
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/lab/core/tickets.h"
+#include "backends/providers/credentials.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "backends/secrets/keystores/passphrasekeystore.h"
 #include "model/edit/newcastle.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
@@ -210,7 +211,7 @@ void TestProviderDialog::importsHostsInOneStep()
     see<QInputDialog>(u"passphraseDialog"_s)->setTextValue(QString::fromLatin1(kPassphrase));
     see<QInputDialog>(u"passphraseDialog"_s)->accept();
     QTRY_VERIFY_WITH_TIMEOUT(!see(u"providerDialog"_s), kLong);
-    const Provider provider = session().castle().providers.value(u"home"_s);
+    const ProxmoxSettings provider = proxmoxOf(session().castle().providers.value(u"home"_s));
     QCOMPARE(provider.url, m_lab.url);
     QCOMPARE(provider.hosts, (QStringList {u"pve1"_s, u"pve2"_s}));
     QVERIFY(provider.fingerprint.isEmpty());
@@ -284,8 +285,10 @@ void TestProviderDialog::whatIsKeptNeedNotBeEnteredAgain()
     see<QListWidget>(u"providerHosts"_s)->item(0)->setCheckState(Qt::Unchecked);
     click(u"providerImport"_s);
     QTRY_VERIFY_WITH_TIMEOUT(!see(u"providerDialog"_s), kLong); // nothing is written there
-    QCOMPARE(session().castle().providers.value(u"home"_s).fingerprint, m_lab.fingerprint);
-    QCOMPARE(session().castle().providers.value(u"home"_s).hosts, QStringList {u"pve2"_s});
+    QCOMPARE(
+        proxmoxOf(session().castle().providers.value(u"home"_s)).fingerprint, m_lab.fingerprint);
+    QCOMPARE(
+        proxmoxOf(session().castle().providers.value(u"home"_s)).hosts, QStringList {u"pve2"_s});
 
     openDialog(); // once more: everything is known
     click(u"providerLook"_s);
@@ -301,7 +304,7 @@ void TestProviderDialog::whatIsKeptNeedNotBeEnteredAgain()
 void TestProviderDialog::aCertificateThatChangedIsNotTrustedUnasked()
 {
     Castle castle = session().castle();
-    Provider provider;
+    ProxmoxSettings provider;
     provider.url = m_lab.url;
     provider.fingerprint = u"AA:"_s.repeated(31) + u"AA"_s;
     provider.credentials = u"proxmox"_s;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/etcdbackups.h"
 #include "backends/engine/etcd/partfile.h"
+#include "backends/engine/site.h"
 #include "tests/support/files.h"
 #include "tests/support/filesizelimit.h"
 

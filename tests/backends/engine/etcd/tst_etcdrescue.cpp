@@ -23,7 +23,7 @@ namespace {
 
 const QString kMark = u"controlplane-1"_s;
 
-class Said : public StepContext
+class Said : public StepNotes
 {
 public:
     void report(const QString &condition) override { words.append(condition); }
@@ -64,10 +64,9 @@ private:
         return done ? *std::move(done) : failure(ErrorCode::Timeout, u"waits for ever"_s);
     }
     /// A program that was started now and has looked around.
-    [[nodiscard]] std::shared_ptr<Site> look()
+    [[nodiscard]] ClusterPointer look()
     {
-        const auto site = m_stage->open();
-        return await(observeWorld(site, {})) ? site : nullptr;
+        return await(observe(m_stage->open(), {}, {})).value_or(nullptr);
     }
     [[nodiscard]] Result<KeptEtcd> keep(std::stop_token stop = {})
     {
@@ -104,7 +103,7 @@ Result<EtcdRecovery> TestEtcdRescue::recover(const QString &from)
     if (!proposed) {
         return proposed;
     }
-    const auto done = await(recoverEtcd(site, *proposed, [](const QString &) { }, {}));
+    const auto done = await(recoverEtcd(*proposed, [](const QString &) { }, {}));
     return done ? proposed : std::unexpected(done.error());
 }
 
@@ -119,12 +118,12 @@ void TestEtcdRescue::keepsWhatOnlyOperatorsOpen()
         QCryptographicHash::hash(file, QCryptographicHash::Sha256).toHex());
     QCOMPARE(backup.talos, u"v1.13.9"_s);
     QVERIFY(file.startsWith("age-encryption.org/v1\n"));
-    QVERIFY(await(EtcdFile::open(look(), backup.path, {})));
+    QVERIFY(await(EtcdFile::open(look()->site, backup.path, {})));
     for (const auto &[path, content] : m_stage->files().asKeyValueRange()) {
         QVERIFY2(!content.contains("etcd of the lab"), qPrintable(path));
         QVERIFY2(!path.endsWith(u".part"), qPrintable(path));
     }
-    const auto site = look();
+    const SitePointer site = look()->site;
     QCOMPARE(etcdBackups(*site), QList<EtcdBackup> {backup});
     QVERIFY(filesToKeep(*site).filter(u"backups"_s).isEmpty());
 }
@@ -144,11 +143,11 @@ void TestEtcdRescue::asksAnotherWhereOneIsLost()
 
 void TestEtcdRescue::asksWhoLivesByAnotherName()
 {
-    const auto site = look();
-    for (Machine &machine : site->machines) {
+    const auto cluster = look();
+    for (Machine &machine : cluster->machines) {
         machine.name = u"renamed-"_s + machine.name;
     }
-    QVERIFY(await(backUpEtcd(site, {}, [](const QString &, qint64) { }, {})));
+    QVERIFY(await(backUpEtcd(cluster, {}, [](const QString &, qint64) { }, {})));
 }
 
 void TestEtcdRescue::saysWhatToDo_data()
@@ -171,7 +170,9 @@ void TestEtcdRescue::saysWhatToDo()
     if (trouble == u"majority") {
         loseMajority();
     }
-    const auto site = look();
+    const auto site = m_stage->open();
+    const auto cluster = await(observe(site, {}, {}));
+    QVERIFY(cluster);
     site->isLab = trouble != u"operators";
     if (trouble == u"folder") {
         QVERIFY(writeFile(site->filesFolder + u"/backups"_s, "a file"));
@@ -180,7 +181,7 @@ void TestEtcdRescue::saysWhatToDo()
     if (trouble == u"disk") {
         limit.emplace(300'000);
     }
-    const auto kept = await(backUpEtcd(site, {}, [](const QString &, qint64) { }, {}));
+    const auto kept = await(backUpEtcd(*cluster, {}, [](const QString &, qint64) { }, {}));
     QVERIFY(!kept);
     QTEST(kept.error().code, "code");
     QFETCH(const QString, words);
@@ -203,10 +204,10 @@ void TestEtcdRescue::leavesNothingWhenCancelled()
 
 void TestEtcdRescue::isAStepOfADeploy()
 {
-    const auto site = look();
+    const auto cluster = look();
     Said said;
     for (int i = 0; i < 2; ++i) {
-        const auto done = await(steps::snapshotEtcd(site, Step(), &said, {}));
+        const auto done = await(steps::snapshotEtcd(cluster, Step(), &said, {}));
         QVERIFY2(done, done ? "" : qPrintable(done.error().toString()));
         QVERIFY2(done->contains(u"backups/etcd/tazlab-"_s), qPrintable(*done));
     }
@@ -332,7 +333,7 @@ void TestEtcdRescue::endsWellWhereverItWasKilled()
         const auto site = m_stage->open();
         const auto proposed = await(proposeRecovery(site, {}, {}));
         QVERIFY(proposed);
-        QVERIFY(!await(recoverEtcd(site, *proposed, [](const QString &) { }, stop.get_token())));
+        QVERIFY(!await(recoverEtcd(*proposed, [](const QString &) { }, stop.get_token())));
     }
     QVERIFY(isDead);
     m_stage->fate = {};

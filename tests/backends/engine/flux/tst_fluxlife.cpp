@@ -91,7 +91,8 @@ void TestFluxLife::risesAgainTheSame()
     const auto again = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(again && *again);
     QVERIFY2((*again)->plan.isEmpty(), qPrintable((*again)->plan.steps.value(0).id));
-    QCOMPARE((*again)->world.gitOps->kustomizations.size(), 9); // eight parts and their root
+    QCOMPARE(
+        (*again)->cluster->world.gitOps->kustomizations.size(), 9); // eight parts and their root
     QVERIFY(stage.universe.guests.machines().begin()->second->disk().cluster->objects.find(
         {u"networking.k8s.io/v1"_s, u"Ingress"_s, u"blog"_s, u"blog"_s}));
 
@@ -435,7 +436,11 @@ void TestFluxLife::restsWhenTold()
     QVERIFY((*stage.run(Plan::Purpose::Deploy))->isComplete());
     const auto order = [&stage](FluxOrder wanted, const QString &part) {
         return *runInVirtualTime(stage.universe.scheduler,
-            orderFlux(stage.open(), wanted, part, [](const QString &) { }, {}));
+            orderFlux(std::make_shared<Cluster>(stage.open()),
+                wanted,
+                part,
+                [](const QString &) { },
+                {}));
     };
     const auto rests = order(FluxOrder::Suspend, u"blog"_s);
     QVERIFY2(rests, rests ? "" : qPrintable(rests.error().toString()));
@@ -471,7 +476,11 @@ void TestFluxLife::tellsHowTheClusterDiffers()
     QVERIFY((*stage.run(Plan::Purpose::Deploy))->isComplete());
     const auto compare = [&stage](const QString &part) {
         const auto compared = *runInVirtualTime(stage.universe.scheduler,
-            orderFlux(stage.open(), FluxOrder::Compare, part, [](const QString &) { }, {}));
+            orderFlux(std::make_shared<Cluster>(stage.open()),
+                FluxOrder::Compare,
+                part,
+                [](const QString &) { },
+                {}));
         QStringList told;
         for (const ObservedKustomization &one :
             compared.value_or(QList {ObservedKustomization {u"?"_s, false, u"error"_s}})) {

@@ -97,8 +97,17 @@ void TestFaultScript::saysWhatIsWrong()
 
 void TestFaultScript::takesEveryNameOfAFault()
 {
-    QCOMPARE(faultNames().size(), 10);
-    for (const QString &name : faultNames()) {
+    const QStringList names {u"lock-timeout"_s,
+        u"no-route"_s,
+        u"no-answer"_s,
+        u"closed"_s,
+        u"refused"_s,
+        u"stolen-vmid"_s,
+        u"no-quorum"_s,
+        u"full-storage"_s,
+        u"slow"_s,
+        u"worker-death"_s};
+    for (const QString &name : names) {
         const auto read = [&name](const QByteArray &target) {
             return readScenario(
                 "{\"faults\": [{" + target + ", \"fault\": \"" + name.toUtf8() + "\"}]}", u"s"_s)

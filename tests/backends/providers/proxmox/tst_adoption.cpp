@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // A VM that is not surely ours becomes ours because a person says so, and never otherwise.
+#include "backends/engine/adoption.h"
 #include "backends/engine/observer.h"
-#include "backends/providers/proxmox/adoption.h"
 #include "model/plan/ownership.h"
 #include "model/plan/planner.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
@@ -94,18 +94,21 @@ void TestAdoption::makeByHand()
 
 Result<Adoption> TestAdoption::propose(const QString &machine, int vmid)
 {
-    return ended(runInVirtualTime(m_bench->scheduler, proposeAdoption(m_site, machine, vmid, {})));
+    return ended(runInVirtualTime(
+        m_bench->scheduler, proposeAdoption(m_site, machine, QString::number(vmid), {})));
 }
 
 Result<ObservedVm> TestAdoption::adopt(const Adoption &adoption, std::stop_token stop)
 {
-    return ended(runInVirtualTime(m_bench->scheduler, adoptVm(m_site, adoption, std::move(stop))));
+    return ended(runInVirtualTime(m_bench->scheduler, adoptVm(adoption, std::move(stop))));
 }
 
 Result<Plan> TestAdoption::plan()
 {
-    return ended(runInVirtualTime(m_bench->scheduler, observeWorld(m_site, {})))
-        .and_then([this](const ObservedWorld &world) { return planDeploy(m_site->castle, world); });
+    return ended(runInVirtualTime(m_bench->scheduler, observe(m_site, {}, {})))
+        .and_then([this](const ClusterPointer &cluster) {
+            return planDeploy(m_site->castle, cluster->world);
+        });
 }
 
 void TestAdoption::deploy()
@@ -131,13 +134,13 @@ void TestAdoption::aVmMadeByHandBecomesTheMachine()
     QVERIFY(planned && planned->findStep(u"create-vm/worker-1"_s));
     const auto adoption = propose();
     QVERIFY2(adoption.has_value(), qPrintable(adoption ? QString() : adoption.error().toString()));
-    QCOMPARE(adoption->vm.vmid, kVmid);
+    QCOMPARE(adoption->vm.id, QString::number(kVmid));
     QVERIFY(adoption->changes.contains(AttributeChange {u"cores"_s, u"1"_s, u"4"_s}));
     const QString disk = vm().config.value(u"scsi0"_s);
 
     const auto adopted = adopt(*adoption);
     QVERIFY2(adopted.has_value(), qPrintable(adopted ? QString() : adopted.error().toString()));
-    QCOMPARE(adopted->smbiosUuid, adoption->machine.id.uuid);
+    QCOMPARE(adopted->systemUuid, adoption->machine.id.uuid);
     QVERIFY(adopted->description.startsWith(u"mine\nalone\n{"_s));
     QVERIFY(adopted->tags.contains(u"basement"_s)
         && adopted->tags.contains(ownershipTag(m_site->castleId)));
@@ -147,7 +150,7 @@ void TestAdoption::aVmMadeByHandBecomesTheMachine()
     QVERIFY2(then.has_value(), qPrintable(then ? QString() : then.error().toString()));
     QVERIFY(!then->findStep(u"create-vm/worker-1"_s));
     const Step *start = then->findStep(u"start-vm/worker-1"_s);
-    QVERIFY(start && start->vmid == kVmid);
+    QVERIFY(start && start->vm == QString::number(kVmid));
     QVERIFY(then->findStep(u"apply-config/worker-1"_s)); // nobody knows what it holds
     QVERIFY(!readOwnershipClaim(adopted->description)->configDigest.isEmpty()); // perhaps data
     const auto again = propose();
@@ -229,7 +232,7 @@ void TestAdoption::refusesWhatTheMachineHasAlready()
 void TestAdoption::refusesACopyOfAnotherMachine()
 {
     makeByHand();
-    const Machine controlPlane = m_site->controlPlanes().first(); // looking replaces the site's
+    const Machine controlPlane = Cluster(m_site).controlPlanes().first();
     vm().config[u"description"_s] = writeOwnershipClaim({m_site->castleId,
         m_site->castle.name,
         controlPlane.id.uuid,

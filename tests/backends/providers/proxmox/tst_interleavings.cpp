@@ -5,12 +5,15 @@
 // lab's core, which knows who made each VM. CASTELLO_INTERLEAVINGS sets another number,
 // CASTELLO_INTERLEAVING one seed, told in full.
 #include "backends/engine/engine.h"
-#include "model/generate/talos/schematic.h"
+#include "backends/engine/site.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "model/providers/proxmox/talosimage.h"
 #include "tests/backends/lab/core/labbench.h"
 #include "tests/backends/providers/proxmox/rival.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/files.h"
 #include "tests/support/labtransport.h"
+#include "tests/support/proxmoxover.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -40,12 +43,12 @@ Castle smallCastle(bool isCloned)
 {
     Castle castle = CastleBuilder().controlPlanes(1).workers(2).castle();
     castle.id = kCastleId;
-    castle.providers[u"home"_s].diskStorage = u"vmdata"_s;
+    proxmoxOf(castle.providers[u"home"_s]).diskStorage = u"vmdata"_s;
     for (Group &group : castle.groups) {
         group.hosts = {{u"home"_s, u"pve1"_s}};
     }
     if (isCloned) {
-        castle.providers[u"home"_s].templateVm = QString::number(kTemplate);
+        proxmoxOf(castle.providers[u"home"_s]).templateVm = QString::number(kTemplate);
     }
     return castle;
 }
@@ -110,7 +113,7 @@ public:
             makeTemplate();
         }
         const Castle castle = smallCastle(m_isCloned);
-        const QString image = imageFileName(schematicOf(castle), castle.versions.talos);
+        const QString image = imageFileName(proxmoxSchematic(castle), castle.versions.talos);
         lab::Storage &images = m_bench.world.hosts[u"pve1"_s].storages[u"local"_s];
         images.volumes[u"import/"_s + image] = images.volumes.value(u"import/guest.qcow2"_s);
     }
@@ -272,7 +275,7 @@ private:
 
     /// Plans and runs; everything that a person would be told goes to `words`.
     static Async<void> carryOutAll(
-        std::shared_ptr<Site> site, Plan::Purpose purpose, QStringList *words, std::stop_token stop)
+        SitePointer site, Plan::Purpose purpose, QStringList *words, std::stop_token stop)
     {
         words->append(purpose == Plan::Purpose::Deploy ? u"== deploy"_s : u"== destroy"_s);
         const auto journal = takeJournal(*site);
@@ -287,7 +290,7 @@ private:
         }
         words->append(planned->plan.notes);
         const auto outcome = co_await carryOut(
-            site,
+            planned->cluster,
             *journal,
             onlyVms(planned->plan),
             [words](const RunEvent &event) {
@@ -307,16 +310,12 @@ private:
         auto site = std::make_shared<Site>();
         site->castle = smallCastle(m_isCloned);
         site->castleId = kCastleId;
-        site->machines = machinesOf(site->castle);
         site->contract = *TalosContract::find(site->castle.versions.contract);
         site->filesFolder = m_folder;
         site->stateFolder = m_folder + u"/journal"_s;
         site->clock = std::make_shared<VirtualClock>(m_bench.scheduler);
-        ProxmoxConnection connection;
-        connection.credentials = Secret("castello@pve!app=secret");
         site->providers.insert(u"home"_s,
-            std::make_shared<const ProxmoxClient>(*ProxmoxClient::create(
-                u"home"_s, connection, std::make_shared<const LabTransport>(m_wire))));
+            proxmoxOver(std::make_shared<const LabTransport>(m_wire), site->castle, site->clock));
         return site;
     }
 

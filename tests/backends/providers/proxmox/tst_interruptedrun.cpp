@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // What an interrupted run left open is looked for where it was begun.
-#include "backends/providers/proxmox/interruptedrun.h"
+#include "backends/providers/proxmox/steps/facts.h"
+#include "backends/run/journal.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
+#include "tests/support/proxmoxover.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -11,6 +13,22 @@ using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace {
+
+/// As the engine does before it looks.
+Async<QStringList> settle(SitePointer site, Plan::Purpose purpose)
+{
+    QStringList notes;
+    for (const auto &provider : site->providers) {
+        CASTELLO_CO_TRY(
+            said, provider->settle(Journal::readOpenFacts(site->stateFolder), purpose, {}));
+        notes += said;
+    }
+    co_return notes;
+}
+
+} // namespace
 
 class TestInterrupted : public QObject
 {
@@ -36,16 +54,19 @@ void TestInterrupted::asksTheProviderOfTheTask()
     Castle castle = stageCastle(1, 0);
     castle.providers[u"away"_s] = castle.providers.value(u"home"_s); // its host is pve1, too
     const auto site = openStage(bench, castle, folder.path(), wireOf(u"home"_s));
-    const auto other = openStage(bench, castle, folder.path(), wireOf(u"away"_s));
-    site->providers.insert(u"away"_s, other->providers.value(u"home"_s));
+    site->providers.insert(u"away"_s,
+        proxmoxOver(std::make_shared<const LabTransport>(
+                        std::make_shared<LabTransport::Wire>(wireOf(u"away"_s))),
+            castle,
+            site->clock,
+            u"away"_s));
     const auto journal = takeJournal(*site);
     QVERIFY(journal.has_value());
-    const steps::TaskFact fact {u"away"_s,
+    const proxmox::TaskFact fact {u"away"_s,
         Upid::parse(u"UPID:pve1:0000AF12:00ABCDEF:6B000001:qmstart:420:castello@pve!app:"_s)
             .value()};
-    QVERIFY((*journal)->recordFact(u"start-vm/worker-1"_s, steps::kTaskFact, fact.toString()));
-    const auto notes
-        = runInVirtualTime(bench.scheduler, settleInterruptedRun(site, Plan::Purpose::Deploy, {}));
+    QVERIFY((*journal)->recordFact(u"start-vm/worker-1"_s, proxmox::kTaskFact, fact.toString()));
+    const auto notes = runInVirtualTime(bench.scheduler, settle(site, Plan::Purpose::Deploy));
     QVERIFY(notes && *notes);
     QVERIFY(!asked.isEmpty());
     QVERIFY2(!asked.contains(u"home"_s), qPrintable(asked.join(u' ')));
@@ -70,10 +91,9 @@ void TestInterrupted::findsAVmThatWasMovedSince()
     const auto journal = takeJournal(*site);
     QVERIFY(journal.has_value());
     QVERIFY(
-        (*journal)->recordFact(u"create-vm/worker-1"_s, steps::kCreateFact, u"home/pve1/420"_s));
+        (*journal)->recordFact(u"create-vm/worker-1"_s, proxmox::kCreateFact, u"home/pve1/420"_s));
     const auto begun = bench.scheduler.now();
-    const auto notes
-        = runInVirtualTime(bench.scheduler, settleInterruptedRun(site, Plan::Purpose::Deploy, {}));
+    const auto notes = runInVirtualTime(bench.scheduler, settle(site, Plan::Purpose::Deploy));
     QVERIFY(notes && *notes);
     QVERIFY(bench.scheduler.now() - begun < 10s); // nothing is to be waited for
 }
@@ -94,16 +114,14 @@ void TestInterrupted::aShutdownHoldsUpNoDestruction()
             [&asked](const HttpRequest &) { ++asked; }});
     const auto journal = takeJournal(*site);
     QVERIFY(journal.has_value());
-    const steps::TaskFact fact {u"home"_s,
+    const proxmox::TaskFact fact {u"home"_s,
         Upid::parse(u"UPID:pve1:0000AF12:00ABCDEF:6B000001:qmshutdown:420:castello@pve!app:"_s)
             .value()};
-    QVERIFY((*journal)->recordFact(u"shut-down-vm/worker-1"_s, steps::kTaskFact, fact.toString()));
     QVERIFY(
-        runInVirtualTime(bench.scheduler, settleInterruptedRun(site, Plan::Purpose::Destroy, {}))
-            ->has_value());
+        (*journal)->recordFact(u"shut-down-vm/worker-1"_s, proxmox::kTaskFact, fact.toString()));
+    QVERIFY(runInVirtualTime(bench.scheduler, settle(site, Plan::Purpose::Destroy))->has_value());
     QCOMPARE(asked, 0);
-    QVERIFY(runInVirtualTime(bench.scheduler, settleInterruptedRun(site, Plan::Purpose::Deploy, {}))
-            ->has_value());
+    QVERIFY(runInVirtualTime(bench.scheduler, settle(site, Plan::Purpose::Deploy))->has_value());
     QVERIFY(asked > 0);
 }
 

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What looking at a castle again costs its provider, and what it brings, in virtual time.
 #include "backends/engine/observer.h"
-#include "backends/providers/proxmox/hostcapacities.h"
 #include "model/plan/ownership.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
 #include "tests/support/castlebuilder.h"
+#include "tests/support/proxmoxover.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -73,6 +73,10 @@ private:
     /// The next look; what it asked is in m_asked.
     ObservedWorld look();
     const ObservedVm *seen(int vmid) const;
+    QMap<MachineId, ObservedVm> owned() const
+    {
+        return classifyOwnership(m_site->castleId, m_site->castle.name, m_world.vms).ours;
+    }
     lab::Vm &vm(int vmid) { return m_bench->world.vms.at(vmid); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -103,9 +107,9 @@ void TestInventory::deploy(int machines)
     const auto run = runOnStage(*m_bench, m_site, Plan::Purpose::Deploy);
     QVERIFY2(run && run->isComplete(), qPrintable(run ? run->words.join(u'\n') : u"no end"_s));
     m_bench->scheduler.advance(kPause);
-    const auto world = runInVirtualTime(m_bench->scheduler, observeWorld(m_site, {}));
+    const auto world = runInVirtualTime(m_bench->scheduler, observe(m_site, {}, {}));
     QVERIFY(world && *world);
-    m_world = **world;
+    m_world = (**world)->world;
     QCOMPARE(m_world.vms.size(), machines);
 }
 
@@ -113,17 +117,17 @@ ObservedWorld TestInventory::look()
 {
     m_bench->scheduler.advance(kPause);
     m_asked.clear();
-    const auto world = runInVirtualTime(m_bench->scheduler, observeAgain(m_site, m_world, {}));
+    const auto world = runInVirtualTime(m_bench->scheduler, observe(m_site, m_world, {}));
     if (!world || !*world) {
         QTest::qFail("the look failed", __FILE__, __LINE__);
         return {};
     }
-    return m_world = **world;
+    return m_world = (**world)->world;
 }
 
 const ObservedVm *TestInventory::seen(int vmid) const
 {
-    const auto it = std::ranges::find(m_world.vms, vmid, &ObservedVm::vmid);
+    const auto it = std::ranges::find(m_world.vms, QString::number(vmid), &ObservedVm::id);
     return it == m_world.vms.cend() ? nullptr : &*it;
 }
 
@@ -145,15 +149,14 @@ void TestInventory::aQuietCastleCostsTwoRequests()
             (QList<QByteArray> {"GET /api2/json/cluster/resources",
                 "GET /api2/json/nodes/pve1/tasks?source=active"}));
     }
-    const HostCapacity capacity = capacitiesOf(*m_site).value({u"home"_s, u"pve1"_s});
+    const HostCapacity capacity = m_world.hosts.value({u"home"_s, u"pve1"_s});
     QVERIFY(capacity.isOnline && capacity.usedCores >= machines && capacity.usedDisk.count > 0);
 }
 
 void TestInventory::changesByHandAreSeenNextTime()
 {
     deploy(6);
-    const MachineId machine = classifyOwnership(m_site->castleId, m_site->castle.name, m_world.vms)
-                                  .ours.key(*seen(kWorker));
+    const MachineId machine = owned().key(*seen(kWorker));
 
     vm(kWorker).isRunning = false;
     vm(kWorker).powerChanged = m_bench->scheduler.now();
@@ -172,7 +175,7 @@ void TestInventory::changesByHandAreSeenNextTime()
     }
     QCOMPARE(seen(kWorker)->name, u"renamed"_s);
     QCOMPARE(seen(kWorker)->memory, Mebibytes {1024});
-    QVERIFY(!m_site->observedVms.contains(machine)); // without our tag it is not surely ours
+    QVERIFY(!owned().contains(machine)); // without our tag it is not surely ours
 
     vm(kOtherWorker).lock = u"backup"_s;
     m_bench->world.vms.erase(kWorker);
@@ -188,7 +191,7 @@ void TestInventory::seesWhatTheProviderIsAt()
     lab::Task &backup = m_bench->world.tasks.create(
         u"pve1"_s, u"vzdump"_s, QString::number(kWorker), {u"root@pam"_s, {}});
     QCOMPARE(look().tasks.size(), 1);
-    QCOMPARE(m_world.tasks.first().type, u"vzdump"_s);
+    QCOMPARE(m_world.tasks.first().text, u"backs VM 420 up"_s);
     QCOMPARE(m_world.tasks.first().subject, u"420"_s);
     QCOMPARE(m_world.tasks.first().host, (HostRef {u"home"_s, u"pve1"_s}));
     QVERIFY(m_world.tasks.first().startedAt.isValid());
@@ -204,29 +207,27 @@ void TestInventory::seesWhatTheProviderIsAt()
 void TestInventory::aHostThatIsDownTakesNobodyAlong()
 {
     deploy(6);
-    ProxmoxConnection connection;
-    connection.credentials = Secret("castello@pve!app=secret");
-    m_site->providers[u"home"_s] = std::make_shared<const ProxmoxClient>(
-        *ProxmoxClient::create(u"home"_s, connection, std::make_shared<const LonelyCluster>()));
+    m_site->providers[u"home"_s]
+        = proxmoxOver(std::make_shared<const LonelyCluster>(), m_site->castle, m_site->clock);
     const ObservedVm before = *seen(kWorker);
     look();
     QCOMPARE(m_world.vms.size(), 1);
     QVERIFY(before.isRunning && !m_world.vms.first().isRunning);
     QCOMPARE(m_world.vms.first().description, before.description);
-    QVERIFY(!capacitiesOf(*m_site).value({u"home"_s, u"pve1"_s}).isOnline);
+    QVERIFY(!m_world.hosts.value({u"home"_s, u"pve1"_s}).isOnline);
 }
 
 void TestInventory::tellsFailures()
 {
     deploy(6);
     m_fate = [](const HttpRequest &) { return Fate::NeverSent; };
-    const auto world = runInVirtualTime(m_bench->scheduler, observeAgain(m_site, m_world, {}));
+    const auto world = runInVirtualTime(m_bench->scheduler, observe(m_site, m_world, {}));
     QVERIFY(world && !*world);
     QCOMPARE((*world).error().code, ErrorCode::Unreachable);
     std::stop_source source;
     source.request_stop();
     const auto cancelled
-        = runInVirtualTime(m_bench->scheduler, observeAgain(m_site, m_world, source.get_token()));
+        = runInVirtualTime(m_bench->scheduler, observe(m_site, m_world, source.get_token()));
     QVERIFY(cancelled && !*cancelled);
     QCOMPARE((*cancelled).error().code, ErrorCode::Cancelled);
 }

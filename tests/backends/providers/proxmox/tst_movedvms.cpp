@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Somebody else, a person or Proxmox itself, moves a machine's VM to another host.
 #include "backends/engine/lease.h"
-#include "backends/engine/machines/machineaddresses.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/verify.h"
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/core/operations/vmmigration.h"
+#include "backends/providers/proxmox/vmplaces.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
 #include "tests/support/files.h"
 
@@ -200,11 +200,11 @@ void TestMovedVms::readsWhatWasMovedMeanwhile()
             stage.move(kWorker);
         }
     });
-    const auto seen = runInVirtualTime(stage.bench().scheduler, observeWorld(site, {}));
+    const auto seen = runInVirtualTime(stage.bench().scheduler, observe(site, {}, {}));
     QVERIFY(seen && *seen && isMoved);
-    QList<ObservedVm> vms = (*seen)->vms;
-    QVERIFY(*runInVirtualTime(stage.bench().scheduler, readMovedVms(site, &vms, {})));
-    const auto worker = std::ranges::find(vms, kWorker, &ObservedVm::vmid);
+    QList<ObservedVm> vms = (**seen)->world.vms;
+    QVERIFY(*runInVirtualTime(stage.bench().scheduler, readMovedVms(homeOf(*site), &vms, {})));
+    const auto worker = std::ranges::find(vms, QString::number(kWorker), &ObservedVm::id);
     QVERIFY(worker != vms.end() && worker->trouble.isEmpty());
     QCOMPARE(worker->host.host, u"pve2"_s);
     QVERIFY(readOwnershipClaim(worker->description).has_value());
@@ -222,11 +222,12 @@ void TestMovedVms::theLeaseFollowsItsMachine()
             .contains(u"lease"_s);
     };
     lab::Scheduler &scheduler = stage.bench().scheduler;
-    QVERIFY(runInVirtualTime(scheduler, observeWorld(site, {})).value());
-    QVERIFY(runInVirtualTime(scheduler, takeLease(site, {}, {})).value());
+    const auto seen = runInVirtualTime(scheduler, observe(site, {}, {}));
+    QVERIFY(seen && *seen);
+    QVERIFY(runInVirtualTime(scheduler, takeLease(**seen, {}, {})).value());
     QVERIFY(isLeased());
     stage.move(kControlPlane);
-    QVERIFY(runInVirtualTime(scheduler, endLease(site, {})).value());
+    QVERIFY(runInVirtualTime(scheduler, endLease(**seen, {})).value());
     QVERIFY(!isLeased());
 }
 

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/preflight/preflight.h"
 #include "backends/engine/preflight/secretscheck.h"
+#include "backends/engine/site.h"
 #include "backends/providers/proxmox/preflight/grants.h"
+#include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/secrets/keystores/environmentkeystore.h"
 #include "backends/secrets/keystores/operatoridentity.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/await.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/files.h"
@@ -140,7 +142,7 @@ void TestPreflight::commandsGiveTokenAndUserTheRights()
 void TestPreflight::commandsAreQuoted()
 {
     Castle castle = CastleBuilder().castle();
-    Provider &home = castle.providers[u"home"_s];
+    ProxmoxSettings &home = proxmoxOf(castle.providers[u"home"_s]);
     home.pool = u"a; reboot"_s;
     home.diskStorage = u"$(reboot)"_s;
     home.imageStorage = u"it's"_s;
@@ -159,9 +161,9 @@ void TestPreflight::commandsAreQuoted()
 void TestPreflight::rolesOfOneNameAreTheSame()
 {
     Castle cloned = CastleBuilder().castle();
-    cloned.providers[u"home"_s].templateVm = u"talos"_s;
+    proxmoxOf(cloned.providers[u"home"_s]).templateVm = u"talos"_s;
     Castle oneStorage = CastleBuilder().castle();
-    oneStorage.providers[u"home"_s].imageStorage = u"local-lvm"_s;
+    proxmoxOf(oneStorage.providers[u"home"_s]).imageStorage = u"local-lvm"_s;
     QMap<QString, QStringList> roles;
     for (const Castle &castle : {CastleBuilder().castle(), cloned, oneStorage}) {
         for (const RequiredRight &right : requiredRights(castle, u"home"_s)) {
@@ -174,7 +176,7 @@ void TestPreflight::rolesOfOneNameAreTheSame()
 void TestPreflight::vnetsHaveTheirZone()
 {
     Castle castle = CastleBuilder().castle();
-    castle.providers[u"home"_s].bridges = {{u"lan"_s, u"blue"_s}};
+    proxmoxOf(castle.providers[u"home"_s]).bridges = {{u"lan"_s, u"blue"_s}};
     const auto judge = [&castle](const ProviderView &view) {
         return judgeProvider(castle, u"home"_s, machinesOf(castle), view);
     };
@@ -194,7 +196,7 @@ void TestPreflight::vnetsHaveTheirZone()
 void TestPreflight::oneStorageForBothIsOneRight()
 {
     Castle castle = CastleBuilder().castle();
-    castle.providers[u"home"_s].imageStorage = u"local-lvm"_s;
+    proxmoxOf(castle.providers[u"home"_s]).imageStorage = u"local-lvm"_s;
     const auto rights = requiredRights(castle, u"home"_s);
     const auto at = std::ranges::find(rights, u"/storage/local-lvm"_s, &RequiredRight::path);
     QVERIFY(at != rights.end());
@@ -218,7 +220,7 @@ void TestPreflight::commandsForOneStorageSayTheSame()
 {
     QFETCH(QStringList, content);
     Castle castle = CastleBuilder().castle();
-    castle.providers[u"home"_s].diskStorage = u"local"_s;
+    proxmoxOf(castle.providers[u"home"_s]).diskStorage = u"local"_s;
     ProviderView view = goodProvider();
     view.permissions.insert(u"/storage/local"_s,
         spreading(
@@ -257,12 +259,12 @@ void TestPreflight::anImportThatIsAskedForMustBePossible()
     ProviderView view = goodProvider();
     view.release = {u"8.3.5"_s, u"8.3"_s};
     Castle castle = CastleBuilder().castle();
-    castle.providers[u"home"_s].image = ImagePath::Import;
+    proxmoxOf(castle.providers[u"home"_s]).image = ImagePath::Import;
     const auto findings = judgeProvider(castle, u"home"_s, machinesOf(castle), view);
     QCOMPARE(findings.size(), 1);
     QCOMPARE(findings.first().severity, Severity::Error);
     QVERIFY(findings.first().detail.contains("image: auto"_L1));
-    castle.providers[u"home"_s].image = ImagePath::Iso;
+    proxmoxOf(castle.providers[u"home"_s]).image = ImagePath::Iso;
     QVERIFY(judgeProvider(castle, u"home"_s, machinesOf(castle), view).isEmpty());
 }
 
@@ -422,7 +424,8 @@ void TestPreflight::secretsNeedAnOperatorWhoIsHere()
     site->castle = CastleBuilder().castle();
     site->keys = std::make_shared<EnvironmentKeyStore>();
     Plan plan;
-    const auto findings = [&] { return await(checkSecrets(site, plan, {})).value(); };
+    const auto findings
+        = [&] { return await(checkSecrets(std::make_shared<Cluster>(site), plan, {})).value(); };
     QVERIFY(findings().isEmpty()); // nothing to do, nothing to encrypt
     plan.steps.append(Step());
     QVERIFY(findings().first().summary.contains("no age identity"_L1));
@@ -458,7 +461,7 @@ void TestPreflight::castlesShareNoSecrets()
     site->keys = std::make_shared<MemoryKeyStore>();
     Plan plan;
     plan.steps.append(Step {});
-    const auto findings = await(checkSecrets(site, plan, {}));
+    const auto findings = await(checkSecrets(std::make_shared<Cluster>(site), plan, {}));
     QVERIFY(findings && findings->first().summary.startsWith(u"twin.castle.yaml"_s));
     QCOMPARE(findings->first().severity, Severity::Error);
 }

@@ -107,7 +107,7 @@ Castle recordedCastle()
     castle.groups.first().key = castle.groups.first().id = u"worker"_s;
     castle.groups.first().addresses[u"lan"_s]
         = AddressRange::parse(u"192.168.1.155-192.168.1.156"_s).value();
-    castle.groups.first().vmids = {420, 421};
+    castle.groups.first().proxmox.vmids = {420, 421};
     castle.groups.first().cores = 1;
     castle.groups.first().memory = {512};
     castle.groups.first().systemDisk = Mebibytes::fromGibibytes(1);
@@ -301,9 +301,9 @@ void TestProxmoxTraffic::tellsWhatADestroyWarnedOf()
     const QString warning = done.outcome.warnings.first().second;
     QVERIFY2(warning.contains(u"fast:400/vm-400-disk-7.raw"_s), qPrintable(warning));
     const auto left
-        = runInVirtualTime(m_bench->scheduler, findLeftovers(site, (*planned)->plan, {}));
+        = runInVirtualTime(m_bench->scheduler, findLeftovers(homeOf(*site), (*planned)->plan, {}));
     QVERIFY(left && left->has_value());
-    QCOMPARE(**left, QStringList {u"fast:400/vm-400-disk-7.raw on home/pve1"_s});
+    QCOMPARE((**left).things, QStringList {u"fast:400/vm-400-disk-7.raw on home/pve1"_s});
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxTraffic)

@@ -3,13 +3,14 @@
 #include "tests/backends/providers/proxmox/vmstage.h"
 
 #include "backends/engine/executor.h"
-#include "backends/providers/proxmox/stepattempts.h"
-#include "backends/providers/proxmox/steps/stepvm.h"
+#include "backends/engine/steps/steps.h"
 #include "backends/run/planrunner.h"
-#include "model/generate/talos/schematic.h"
 #include "model/plan/ownership.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "model/providers/proxmox/talosimage.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/factorytransport.h"
+#include "tests/support/proxmoxover.h"
 
 namespace castello::test {
 
@@ -20,9 +21,9 @@ namespace {
 const QUuid kCastleId(u"0b5c1c7e-6f7a-4f0e-9d65-3a1f2b9c8d7e"_s);
 
 Async<QString> noteSomeConfig(
-    std::shared_ptr<Site> site, Step step, StepContext *, std::stop_token stop)
+    ClusterPointer cluster, Step step, StepNotes *notes, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(steps::noteConfig(site, step, Secret("a machine config"), stop));
+    CASTELLO_CO_CHECK(steps::noteConfig(cluster, step, Secret("a machine config"), notes, stop));
     co_return u"noted"_s;
 }
 
@@ -30,24 +31,24 @@ Async<QString> noteSomeConfig(
 class StageExecutor : public EngineExecutor
 {
 public:
-    explicit StageExecutor(std::shared_ptr<Site> site)
-        : EngineExecutor(site)
-        , m_site(std::move(site))
+    explicit StageExecutor(ClusterPointer cluster)
+        : EngineExecutor(cluster)
+        , m_cluster(std::move(cluster))
     { }
 
-    Async<QString> execute(Step step, StepContext *context, std::stop_token stop) override
+    Async<QString> execute(Step step, StepNotes *context, std::stop_token stop) override
     {
         return step.kind == StepKind::ApplyConfig
-            ? attemptStep(noteSomeConfig, m_site, std::move(step), context, std::move(stop))
+            ? noteSomeConfig(m_cluster, std::move(step), context, std::move(stop))
             : EngineExecutor::execute(std::move(step), context, std::move(stop));
     }
 
 private:
-    std::shared_ptr<Site> m_site;
+    ClusterPointer m_cluster;
 };
 
 Async<void> carryOutAll(
-    std::shared_ptr<Site> site, Plan::Purpose purpose, StageRun *run, std::stop_token stop)
+    SitePointer site, Plan::Purpose purpose, StageRun *run, std::stop_token stop)
 {
     const auto stopped = [run](const Error &error) {
         run->words << error.toString();
@@ -64,7 +65,7 @@ Async<void> carryOutAll(
         co_return {};
     }
     run->words << planned->plan.notes;
-    StageExecutor executor(site);
+    StageExecutor executor(planned->cluster);
     const auto outcome = co_await runPlan(
         onlyVms(planned->plan),
         &executor,
@@ -96,7 +97,7 @@ Castle stageCastle(int controlPlanes, int workers, const QStringList &hosts)
 {
     Castle castle = CastleBuilder().controlPlanes(controlPlanes).workers(workers).castle();
     castle.id = kCastleId;
-    castle.providers[u"home"_s].diskStorage = u"vmdata"_s;
+    proxmoxOf(castle.providers[u"home"_s]).diskStorage = u"vmdata"_s;
     for (Group &group : castle.groups) {
         group.hosts.clear();
         for (const QString &host : hosts) {
@@ -115,7 +116,7 @@ void addHost(LabBench &bench, const QString &name)
 
 void provideImage(LabBench &bench, const Castle &castle)
 {
-    const Schematic schematic = schematicOf(castle);
+    const Schematic schematic = proxmoxSchematic(castle);
     const QString talos = castle.versions.talos;
     for (lab::Host &host : bench.world.hosts) {
         lab::Storage &images = host.storages[u"local"_s];
@@ -129,7 +130,7 @@ void provideImage(LabBench &bench, const Castle &castle)
 
 void provideTemplates(LabBench &bench, Castle &castle, const QString &name)
 {
-    castle.providers[u"home"_s].templateVm = name;
+    proxmoxOf(castle.providers[u"home"_s]).templateVm = name;
     int vmid = 9000;
     for (const QString &host : bench.world.hosts.keys()) {
         const QByteArray path = "/nodes/" + host.toLatin1() + "/qemu";
@@ -149,24 +150,31 @@ std::shared_ptr<Site> openStage(
     site->castle = castle;
     site->castleId = kCastleId;
     site->isLab = true; // nobody is asked for an identity of their own
-    site->machines = machinesOf(site->castle);
     site->contract = *TalosContract::find(site->castle.versions.contract);
     site->filesFolder = folder;
     site->stateFolder = folder + u"/journal"_s;
     site->clock = std::make_shared<VirtualClock>(bench.scheduler);
+    site->time = [clock = site->clock] { return clock->now(); };
     const auto factory = std::make_shared<lab::ImageFactory>();
     bench.world.imageOf = [factory](const QString &url) { return factory->imageOf(url); };
     site->factory.emplace(ImageFactory::defaultUrl(),
         std::make_shared<const FactoryTransport>(factory),
         std::make_shared<const DirectAddressMap>());
-    ProxmoxConnection connection;
-    connection.credentials = Secret("castello@pve!app=secret");
     site->providers.insert(u"home"_s,
-        std::make_shared<const ProxmoxClient>(*ProxmoxClient::create(u"home"_s,
-            connection,
-            std::make_shared<const LabTransport>(
-                std::make_shared<LabTransport::Wire>(std::move(wire))))));
+        proxmoxOver(std::make_shared<const LabTransport>(
+                        std::make_shared<LabTransport::Wire>(std::move(wire))),
+            castle,
+            site->clock,
+            u"home"_s,
+            site->factory,
+            folder + u"/images"_s));
     return site;
+}
+
+ProxmoxPointer homeOf(const Site &site)
+{
+    return std::dynamic_pointer_cast<const ProxmoxProvider>(site.providers.value(u"home"_s))
+        ->cluster();
 }
 
 Plan onlyVms(Plan plan)
@@ -196,7 +204,7 @@ Plan onlyVms(Plan plan)
 }
 
 std::optional<StageRun> runOnStage(
-    LabBench &bench, const std::shared_ptr<Site> &site, Plan::Purpose purpose, std::stop_token stop)
+    LabBench &bench, const SitePointer &site, Plan::Purpose purpose, std::stop_token stop)
 {
     StageRun run;
     const auto done

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "backends/engine/engine.h"
+#include "backends/engine/site.h"
+#include "backends/providers/proxmox/proxmoxcluster.h"
 #include "tests/backends/lab/core/labbench.h"
 #include "tests/support/labtransport.h"
 
@@ -31,6 +33,9 @@ void provideTemplates(LabBench &bench, Castle &castle, const QString &name);
 [[nodiscard]] std::shared_ptr<Site> openStage(
     LabBench &bench, const Castle &castle, const QString &folder, LabTransport::Wire wire);
 
+/// Its Proxmox VE.
+[[nodiscard]] ProxmoxPointer homeOf(const Site &site);
+
 /// The part of a plan that Proxmox does. Of ApplyConfig that is the note on the VM; the rest needs
 /// machines that run.
 [[nodiscard]] Plan onlyVms(Plan plan);
@@ -49,10 +54,8 @@ struct StageRun
 };
 
 /// Plans and runs. Nothing = it waits for ever.
-[[nodiscard]] std::optional<StageRun> runOnStage(LabBench &bench,
-    const std::shared_ptr<Site> &site,
-    Plan::Purpose purpose,
-    std::stop_token stop = {});
+[[nodiscard]] std::optional<StageRun> runOnStage(
+    LabBench &bench, const SitePointer &site, Plan::Purpose purpose, std::stop_token stop = {});
 
 /// Takes back what was noted of the machines' configs: a deploy that finds machines with a config
 /// wants the secrets, which there are none of here.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/machineconfig.h"
+#include "model/providers/providerkind.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/support/castlebuilder.h"

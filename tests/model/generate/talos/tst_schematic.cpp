@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "model/generate/talos/schematic.h"
+#include "model/providers/providerkind.h"
+#include "model/providers/proxmox/talosimage.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/shared.h"
@@ -81,7 +82,7 @@ void TestSchematic::hasTheFactorysId_data()
 void TestSchematic::hasTheFactorysId()
 {
     QFETCH(Castle, castle);
-    QTEST(schematicId(schematicOf(castle)), "id");
+    QTEST(schematicId(proxmoxSchematic(castle)), "id");
     QCOMPARE(schematicId(Schematic()),
         u"376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba"_s);
 }
@@ -150,7 +151,7 @@ void TestSchematic::reproducesSharedVectors()
 
 void TestSchematic::namesFiles()
 {
-    const Schematic schematic = schematicOf(CastleBuilder().castle());
+    const Schematic schematic = proxmoxSchematic(CastleBuilder().castle());
     const QString id = schematicId(schematic);
     QCOMPARE(imagePath(id, u"v1.13.9"_s), u"/image/%1/v1.13.9/nocloud-amd64.qcow2"_s.arg(id));
     QCOMPARE(imagePath(id, u"v1.13.9"_s, ImagePath::Iso),
@@ -160,7 +161,7 @@ void TestSchematic::namesFiles()
     }
     QCOMPARE(imageFileName(schematic, u"v1.13.9"_s),
         u"talos-v1.13.9-88d1f7a5c4f1-nocloud-amd64.qcow2"_s);
-    QCOMPARE(installerImage(schematic, u"v1.13.9"_s),
+    QCOMPARE(installerImage(CastleBuilder().castle(), usualKind().platform),
         u"factory.talos.dev/nocloud-installer/%1:v1.13.9"_s.arg(id));
     static const QRegularExpression accepted(u"^[A-Za-z0-9._+=-]+$"_s);
     QVERIFY(accepted.match(imageFileName(schematic, u"v1.14.0 rc/1"_s)).hasMatch());

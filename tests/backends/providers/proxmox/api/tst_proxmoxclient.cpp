@@ -89,8 +89,8 @@ void TestProxmoxClient::changes_data()
         u"53-9d0a-0f3c1f2b4a01|sockets=1|tags=castello-0b5c;worker"_s,
         [](const auto &client, auto stop) {
             ObservedVm clone;
-            clone.hasCloudInitDrive = true;
-            clone.cpuType = u"host"_s;
+            clone.proxmox.hasCloudInitDrive = true;
+            clone.proxmox.cpuType = u"host"_s;
             clone.digest = u"abc"_s;
             return outcome(client.configureClone(
                 workerSpec(), {u"castello-0b5c"_s, u"worker"_s}, clone, stop));
@@ -103,7 +103,7 @@ void TestProxmoxClient::changes_data()
             vm.cores = 4;
             vm.memory = Mebibytes::fromGibibytes(4);
             vm.macs = {workerSpec().cards.first().mac};
-            vm.ipConfig = u"ip=192.168.1.155/24"_s;
+            vm.address = IpAddress::parse(u"192.168.1.155"_s).value();
             vm.digest = u"abc"_s;
             return outcome(client.changeVm(workerSpec(), {}, vm, stop));
         });
@@ -325,9 +325,9 @@ void TestProxmoxClient::readsWhatThereIs()
     QCOMPARE(vm.disk, Mebibytes {1024});
     const auto since = QDateTime::fromSecsSinceEpoch(1'795'162'113);
     QCOMPARE(await(client.runningTasks({u"pve1"_s}, {})),
-        (QList<ObservedTask> {{kHost, u"vzdump"_s, u"420"_s, since}}));
+        (QList<ObservedTask> {{kHost, u"backs VM 420 up"_s, u"420"_s, since}}));
     QCOMPARE(await(client.runningTasks({u"pve1"_s, u"pve2"_s}, {})),
-        (QList<ObservedTask> {{{u"home"_s, u"pve2"_s}, u"qmstart"_s, u"421"_s, since}}));
+        (QList<ObservedTask> {{{u"home"_s, u"pve2"_s}, u"starts VM 421"_s, u"421"_s, since}}));
     QCOMPARE(await(client.volumesOf(kHost, u"vmdata"_s, 420, {})),
         (QList<ProxmoxVolume> {{u"vmdata:vm-420-disk-0"_s, 1'073'741'824}}));
     QCOMPARE(await(client.isVmidFree(420, {})), true);

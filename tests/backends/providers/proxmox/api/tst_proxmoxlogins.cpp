@@ -226,11 +226,17 @@ void TestProxmoxLogins::aWrongCodeIsNotTriedAgain()
 void TestProxmoxLogins::nobodyIsAskedQuietly()
 {
     m_bench->world.access.users[u"alice@pve"_s].factors.oneTimeKey = kAppKey;
-    const ProxmoxLogins all = loginsWith([this] { return rightCode(); });
-    QCOMPARE(codeOf(run(client(all.quietly()).release({}))), ErrorCode::PermissionDenied);
+    const ProviderLogins person(
+        [this](const QString &user, const QString &, const std::stop_token &) {
+            m_asked.append(user);
+            return answer(rightCode());
+        });
+    const ProxmoxLogins all(person);
+    const ProxmoxLogins quiet(person.quietly());
+    QCOMPARE(codeOf(run(client(quiet).release({}))), ErrorCode::PermissionDenied);
     QVERIFY(m_asked.isEmpty());
     QVERIFY(run(client(all).release({})).has_value());
-    QVERIFY(run(client(all.quietly()).release({})).has_value()); // with the same ticket
+    QVERIFY(run(client(quiet).release({})).has_value()); // with the same ticket
     QCOMPARE(m_asked.size(), 1);
 }
 

@@ -141,13 +141,13 @@ void TestProxmoxRecordings::readsTheRecordedVm()
     readVmConfig(bodyOf(recording(path).object()).value(u"data"_s).toObject(), &vm);
     const VmSpec spec = recordedSpec();
     QCOMPARE(vm.name, spec.name);
-    QCOMPARE(vm.smbiosUuid, spec.smbiosUuid);
+    QCOMPARE(vm.systemUuid, spec.smbiosUuid);
     QCOMPARE(vm.macs, QList {spec.cards.first().mac});
     QCOMPARE(vm.description, spec.description);
     QCOMPARE(vm.tags, (QStringList {u"castello-0b5c"_s, u"worker"_s}));
     QCOMPARE(vm.memory, spec.memory);
     QCOMPARE(vm.disks, (QMap<QString, Mebibytes> {{u"scsi0"_s, {1024}}}));
-    QCOMPARE(vm.ipConfig, u"ip=192.168.1.155/24,gw=192.168.1.1"_s);
+    QCOMPARE(vm.addressing, u"ip=192.168.1.155/24,gw=192.168.1.1"_s);
     QVERIFY(!vm.digest.isEmpty());
 }
 
@@ -157,7 +157,7 @@ void TestProxmoxRecordings::tellsTheCloneByHand()
     ObservedVm vm;
     readVmConfig(bodyOf(recording(path).object()).value(u"data"_s).toObject(), &vm);
     QCOMPARE(vm.tags, (QStringList {u"castello-0b5c"_s, u"worker"_s})); // inherited
-    QCOMPARE(vm.smbiosUuid, QUuid(u"1bbed5f2-9129-4a8c-ad59-87449de6c2e9"_s)); // its own
+    QCOMPARE(vm.systemUuid, QUuid(u"1bbed5f2-9129-4a8c-ad59-87449de6c2e9"_s)); // its own
 }
 
 void TestProxmoxRecordings::readsEveryTaskName()

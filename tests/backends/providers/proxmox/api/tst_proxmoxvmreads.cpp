@@ -47,7 +47,7 @@ void TestProxmoxVmReads::readsAVm()
     const auto vm = await(clientOf(server).readVm(kHost, 420, {}));
     QVERIFY(vm.has_value() && vm->has_value());
     QCOMPARE((*vm)->host, kHost);
-    QCOMPARE((*vm)->vmid, 420);
+    QCOMPARE((*vm)->id, u"420"_s);
     QCOMPARE((*vm)->name, u"worker-1"_s);
     QVERIFY((*vm)->isRunning);
 }
@@ -98,7 +98,7 @@ void TestProxmoxVmReads::observesPoolAndRanges()
     QVERIFY2(vms.has_value(), qPrintable(vms ? QString() : vms.error().toString()));
     QStringList seen;
     for (const ObservedVm &vm : *vms) {
-        seen << u"%1 %2 %3 %4"_s.arg(vm.vmid).arg(vm.host.toString(), vm.pool, vm.name);
+        seen << u"%1 %2 %3 %4"_s.arg(vm.id, vm.host.toString(), vm.pool, vm.name);
     }
     QCOMPARE(seen,
         (QStringList {u"420 home/pve1 tazlab worker-1"_s,

@@ -206,7 +206,7 @@ void TestRequestEncoding::addCalls()
         spec.cards = {VmCard {{}, u"vmbr0"_s, {}, {}, 24, {}}};
         ObservedVm vm;
         vm.cores = spec.cores;
-        vm.ipConfig = u"ip=0.0.0.0/24"_s;
+        vm.address = IpAddress::parse(u"0.0.0.0"_s).value();
         vm.digest = text;
         finish(client.changeVm(spec, {}, vm, {}));
         const QString card = u"virtio=%1,bridge=vmbr0"_s.arg(spec.cards.first().mac.toString());

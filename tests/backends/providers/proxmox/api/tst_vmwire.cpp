@@ -25,6 +25,8 @@ private Q_SLOTS:
     void makesACloneTheMachine();
     void leavesWhatTheTemplateDecides();
     void readsATemplate();
+    void findsTheAddress_data();
+    void findsTheAddress();
     void readsAConfig();
     void readsWhatOthersMake();
     void diskSizes();
@@ -121,7 +123,7 @@ void TestVmWire::eachNetworkHasACard()
     vm.cores = spec.cores;
     vm.memory = spec.memory;
     vm.macs = {spec.cards.first().mac};
-    vm.ipConfig = u"ip=192.168.1.155/24"_s;
+    vm.address = IpAddress::parse(u"192.168.1.155"_s).value();
     const auto changed = mapOf(changeParameters(spec, {}, vm));
     QCOMPARE(changed.keys(), QStringList {u"net1"_s});
 }
@@ -129,22 +131,23 @@ void TestVmWire::eachNetworkHasACard()
 void TestVmWire::takesTheProcessorThatIsAskedFor()
 {
     VmSpec spec = test::workerSpec();
-    spec.cpuType = u"host"_s;
+    spec.proxmox.cpuType = u"host"_s;
     QCOMPARE(parametersOf(spec).value(u"cpu"_s), u"host"_s);
     ObservedVm vm;
     readVmConfig({{u"cpu"_s, u"cputype=host"_s}}, &vm);
-    QCOMPARE(vm.cpuType, u"host"_s);
+    QCOMPARE(vm.proxmox.cpuType, u"host"_s);
     QVERIFY(!mapOf(changeParameters(spec, {}, vm)).contains(u"cpu"_s));
     for (const auto &written : {u"host,flags=+aes;+pcid"_s,
              u"cputype=host,flags=+pcid;+aes"_s,
              u"flags=+aes;+pcid,cputype=host"_s}) {
         readVmConfig({{u"cpu"_s, written}}, &vm);
-        spec.cpuType = u"host,flags=+aes;+pcid"_s;
-        QVERIFY2(!mapOf(changeParameters(spec, {}, vm)).contains(u"cpu"_s), qPrintable(vm.cpuType));
-        spec.cpuType = u"host"_s; // then flags are whose who set them
+        spec.proxmox.cpuType = u"host,flags=+aes;+pcid"_s;
+        QVERIFY2(!mapOf(changeParameters(spec, {}, vm)).contains(u"cpu"_s),
+            qPrintable(vm.proxmox.cpuType));
+        spec.proxmox.cpuType = u"host"_s; // then flags are whose who set them
         QVERIFY(!mapOf(changeParameters(spec, {}, vm)).contains(u"cpu"_s));
     }
-    vm.cpuType = u"kvm64"_s;
+    vm.proxmox.cpuType = u"kvm64"_s;
     QCOMPARE(mapOf(changeParameters(spec, {}, vm)).value(u"cpu"_s), u"host"_s);
 }
 
@@ -165,7 +168,7 @@ void TestVmWire::dataDisksReplaceNothing()
     QVERIFY(!beside.contains(u"scsi1"_s) && !beside.contains(u"ide2"_s));
     QVERIFY(beside.value(u"scsi2"_s).contains(u":10,"_s));
     QVERIFY(beside.value(u"scsi3"_s).contains(u":20,"_s));
-    clone.hasCloudInitDrive = false;
+    clone.proxmox.hasCloudInitDrive = false;
     QVERIFY(mapOf(cloneConfigParameters(spec, {}, clone, taken)).contains(u"ide0"_s));
 }
 
@@ -221,8 +224,8 @@ void TestVmWire::makesACloneTheMachine()
 void TestVmWire::leavesWhatTheTemplateDecides()
 {
     ObservedVm clone;
-    clone.hasCloudInitDrive = true;
-    clone.cpuType = u"host"_s;
+    clone.proxmox.hasCloudInitDrive = true;
+    clone.proxmox.cpuType = u"host"_s;
     const auto parameters = mapOf(cloneConfigParameters(test::workerSpec(), {}, clone));
     for (const QString &key : {u"cpu"_s, u"ide2"_s, u"bios"_s, u"scsi0"_s, u"scsihw"_s}) {
         QVERIFY2(!parameters.contains(key), qPrintable(key));
@@ -294,9 +297,9 @@ void TestVmWire::readsAConfig()
     QCOMPARE(vm.memory, Mebibytes::fromGibibytes(8));
     QCOMPARE(vm.tags, (QStringList {u"castello-0b5c"_s, u"worker"_s}));
     QCOMPARE(vm.description, u"words\n{\"castello\":1}"_s);
-    QCOMPARE(vm.smbiosUuid, QUuid(u"6f1b0c52-3f5e-5a53-9d0a-0f3c1f2b4a01"_s));
+    QCOMPARE(vm.systemUuid, QUuid(u"6f1b0c52-3f5e-5a53-9d0a-0f3c1f2b4a01"_s));
     QCOMPARE(vm.macs, QList {MacAddress::parse(u"BC:24:11:00:01:55").value()});
-    QCOMPARE(vm.ipConfig, u"ip=192.168.1.155/24,gw=192.168.1.1"_s);
+    QCOMPARE(vm.addressing, u"ip=192.168.1.155/24,gw=192.168.1.1"_s);
     QCOMPARE(vm.digest, u"abc"_s);
     QCOMPARE(vm.iso, u"local:iso/talos.iso"_s);
     QCOMPARE(vm.disks,
@@ -317,7 +320,7 @@ void TestVmWire::readsWhatOthersMake()
     QVERIFY(vm.isTemplate);
     QCOMPARE(vm.lock, u"clone"_s);
     QCOMPARE(vm.tags, (QStringList {u"a"_s, u"b"_s}));
-    QCOMPARE(vm.smbiosUuid, QUuid(u"6f1b0c52-3f5e-5a53-9d0a-0f3c1f2b4a01"_s));
+    QCOMPARE(vm.systemUuid, QUuid(u"6f1b0c52-3f5e-5a53-9d0a-0f3c1f2b4a01"_s));
     QStringList macs;
     for (const MacAddress &mac : vm.macs) {
         if (mac != MacAddress()) { // by slot
@@ -332,14 +335,36 @@ void TestVmWire::readsWhatOthersMake()
 
     const ObservedVm bare = read("{}");
     QCOMPARE(bare.memory, Mebibytes {512}); // Proxmox's own defaults
-    QCOMPARE(bare.smbiosUuid, std::nullopt);
-    QCOMPARE(read(R"({"smbios1":"uuid=nonsense"})").smbiosUuid, std::nullopt);
+    QCOMPARE(bare.systemUuid, std::nullopt);
+    QCOMPARE(read(R"({"smbios1":"uuid=nonsense"})").systemUuid, std::nullopt);
 }
 
 void TestVmWire::diskSizes()
 {
     QCOMPARE(toDiskSize(Mebibytes::fromGibibytes(40)), u"40G"_s);
     QCOMPARE(toDiskSize({1536}), u"1536M"_s);
+}
+
+void TestVmWire::findsTheAddress_data()
+{
+    QTest::addColumn<QString>("ipConfig");
+    QTest::addColumn<QString>("address");
+    QTest::newRow("with its prefix")
+        << u"ip=192.168.1.155/24,gw=192.168.1.1"_s << u"192.168.1.155"_s;
+    QTest::newRow("behind the gateway")
+        << u"gw=192.168.1.1,ip=192.168.1.155/24"_s << u"192.168.1.155"_s;
+    QTest::newRow("IPv6") << u"ip6=fd00::9/64"_s << u"fd00::9"_s;
+    QTest::newRow("IPv6 where IPv4 is given out") << u"ip=dhcp,ip6=fd00::9/64"_s << u"fd00::9"_s;
+    QTest::newRow("given out") << u"ip=dhcp"_s << QString();
+    QTest::newRow("only a gateway") << u"gw=192.168.1.1"_s << QString();
+    QTest::newRow("nothing") << QString() << QString();
+}
+
+void TestVmWire::findsTheAddress()
+{
+    QFETCH(QString, ipConfig);
+    const auto address = firstAddressOf(ipConfig);
+    QTEST(address ? address->toString() : QString(), "address");
 }
 
 QTEST_GUILESS_MAIN(TestVmWire)

@@ -3,7 +3,7 @@
 // A deploy that begins while somebody else brings the same image: no VM gets the half that is
 // there.
 #include "backends/lab/core/factory/imagefactory.h"
-#include "model/generate/talos/schematic.h"
+#include "model/providers/proxmox/talosimage.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
 
 #include <QTemporaryDir>
@@ -47,7 +47,7 @@ void TestHalfImages::nobodyStartsFromAHalf()
 {
     QFETCH(QString, host);
     const Castle castle = stageCastle(1, 0, {host});
-    const QString file = imageFileName(schematicOf(castle), castle.versions.talos);
+    const QString file = imageFileName(proxmoxSchematic(castle), castle.versions.talos);
     const QTemporaryDir folder;
     LabBench bench;
     addHost(bench, u"pve2"_s);

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/images/imagecache.h"
-#include "model/generate/talos/schematic.h"
+#include "model/providers/proxmox/talosimage.h"
 #include "tests/backends/lab/core/labbench.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/labtransport.h"
+#include "tests/support/proxmoxover.h"
 
 #include <QTest>
 
@@ -27,7 +28,7 @@ private:
     Result<void> remove(const CachedImage &image);
 
     std::unique_ptr<LabBench> m_bench;
-    std::shared_ptr<Site> m_site;
+    ProxmoxPointer m_cluster;
     lab::Storage *m_storage = nullptr;
 };
 
@@ -35,38 +36,36 @@ void TestImageCache::init()
 {
     m_bench = std::make_unique<LabBench>();
     m_storage = &m_bench->world.hosts[u"pve1"_s].storages[u"local"_s];
-    m_site = std::make_shared<Site>();
-    m_site->castle = CastleBuilder().castle();
-    for (Group &group : m_site->castle.groups) {
+    Castle castle = CastleBuilder().castle();
+    for (Group &group : castle.groups) {
         group.hosts = {{u"home"_s, u"pve1"_s}};
     }
-    m_site->clock = std::make_shared<VirtualClock>(m_bench->scheduler);
-    ProxmoxConnection connection;
-    connection.credentials = Secret("castello@pve!app=secret");
     const auto wire = std::make_shared<LabTransport::Wire>(LabTransport::Wire {m_bench->scheduler,
         m_bench->api,
         [] { return std::chrono::milliseconds {1}; },
         [](const HttpRequest &) { return Fate::Answered; },
         [](const HttpRequest &) {}});
-    m_site->providers.insert(u"home"_s,
-        std::make_shared<const ProxmoxClient>(*ProxmoxClient::create(
-            u"home"_s, connection, std::make_shared<const LabTransport>(wire))));
+    m_cluster = proxmoxOver(std::make_shared<const LabTransport>(wire),
+        castle,
+        std::make_shared<VirtualClock>(m_bench->scheduler))
+                    ->cluster();
     const lab::Volume image = m_storage->volumes.value(u"import/guest.qcow2"_s);
     for (const QString &version : {u"v1.13.9"_s, u"v1.12.0"_s}) {
         m_storage->volumes.insert(
-            u"import/"_s + imageFileName(schematicOf(m_site->castle), version), image);
+            u"import/"_s + imageFileName(proxmoxSchematic(m_cluster->castle), version), image);
     }
 }
 
 QList<CachedImage> TestImageCache::listed()
 {
-    const auto images = runInVirtualTime(m_bench->scheduler, listCachedImages(m_site, {}));
+    const auto images = runInVirtualTime(m_bench->scheduler, listCachedImages(m_cluster, {}));
     return images && *images ? **images : QList<CachedImage>();
 }
 
 Result<void> TestImageCache::remove(const CachedImage &image)
 {
-    const auto removed = runInVirtualTime(m_bench->scheduler, removeCachedImage(m_site, image, {}));
+    const auto removed
+        = runInVirtualTime(m_bench->scheduler, removeCachedImage(m_cluster, image, {}));
     return removed.value_or(failure(ErrorCode::Timeout, u"waits for ever"_s));
 }
 

@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/steps/steps.h"
-#include "model/generate/talos/schematic.h"
+#include "backends/providers/proxmox/steps/vmsteps.h"
+#include "model/providers/proxmox/talosimage.h"
 #include "tests/backends/lab/core/labbench.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/files.h"
 #include "tests/support/labtransport.h"
+#include "tests/support/proxmoxover.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -53,7 +54,7 @@ private:
 };
 
 /// Keeps what a step says and notes.
-class Notebook : public StepContext
+class Notebook : public StepNotes
 {
 public:
     void report(const QString &condition) override { said << condition; }
@@ -97,7 +98,7 @@ private:
     [[nodiscard]] QString fileName() const
     {
         return imageFileName(
-            schematicOf(m_site->castle), m_site->castle.versions.talos, m_step.image);
+            proxmoxSchematic(m_cluster->castle), m_cluster->castle.versions.talos, m_step.image);
     }
     /// Name of the image that lies there; empty when there is none, or half of one.
     [[nodiscard]] QString imageThere() const
@@ -113,8 +114,8 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<LabBench> m_bench;
     lab::ImageFactory m_factory;
-    std::shared_ptr<Site> m_site;
-    Step m_step;
+    ProxmoxPointer m_cluster;
+    StepOrder m_step;
     Notebook m_notebook;
     QList<QByteArray> m_sent; ///< targets of changes
     std::function<Fate(const HttpRequest &)> m_fate;
@@ -128,15 +129,6 @@ void TestImageSteps::init()
     m_sent.clear();
     m_notebook.said.clear();
     m_fate = [](const HttpRequest &) { return Fate::Answered; };
-    m_site = std::make_shared<Site>();
-    m_site->castle = CastleBuilder().castle();
-    m_site->imageFolder = m_folder->filePath(u"images"_s);
-    m_site->clock = std::make_shared<VirtualClock>(m_bench->scheduler);
-    m_site->factory = ImageFactory(QUrl(u"https://factory.test"_s),
-        std::make_shared<const FactoryTransport>(&m_factory),
-        std::make_shared<const DirectAddressMap>());
-    ProxmoxConnection connection;
-    connection.credentials = Secret("castello@pve!app=secret");
     const auto wire = std::make_shared<LabTransport::Wire>(LabTransport::Wire {m_bench->scheduler,
         m_bench->api,
         [] { return std::chrono::milliseconds {5}; },
@@ -147,9 +139,15 @@ void TestImageSteps::init()
             return request.isRead() ? Fate::Answered : m_fate(request);
         },
         [](const HttpRequest &) {}});
-    m_site->providers.insert(u"home"_s,
-        std::make_shared<const ProxmoxClient>(*ProxmoxClient::create(
-            u"home"_s, connection, std::make_shared<const LabTransport>(wire))));
+    m_cluster = proxmoxOver(std::make_shared<const LabTransport>(wire),
+        CastleBuilder().castle(),
+        std::make_shared<VirtualClock>(m_bench->scheduler),
+        u"home"_s,
+        ImageFactory(QUrl(u"https://factory.test"_s),
+            std::make_shared<const FactoryTransport>(&m_factory),
+            std::make_shared<const DirectAddressMap>()),
+        m_folder->filePath(u"images"_s))
+                    ->cluster();
     m_step = {};
     m_step.kind = StepKind::EnsureImage;
     m_step.host = HostRef {u"home"_s, u"pve1"_s};
@@ -157,7 +155,8 @@ void TestImageSteps::init()
 
 Result<QString> TestImageSteps::run()
 {
-    return runInVirtualTime(m_bench->scheduler, steps::ensureImage(m_site, m_step, &m_notebook, {}))
+    return runInVirtualTime(
+        m_bench->scheduler, proxmox::ensureImage(m_cluster, m_step, &m_notebook, {}))
         .value_or(failure(ErrorCode::Timeout, u"waits for ever"_s));
 }
 
@@ -216,8 +215,8 @@ void TestImageSteps::whatNeverArrivedIsSentByTheNextRun()
 
 void TestImageSteps::somebodyElsesDownloadIsWaitedFor()
 {
-    const Schematic schematic = schematicOf(m_site->castle);
-    const QString version = m_site->castle.versions.talos;
+    const Schematic schematic = proxmoxSchematic(m_cluster->castle);
+    const QString version = m_cluster->castle.versions.talos;
     QCOMPARE(
         m_factory.handle({"POST", "/schematics", {}, {}, canonicalText(schematic)}).status, 201);
     const QByteArray url = QUrl::toPercentEncoding(
@@ -281,8 +280,8 @@ void TestImageSteps::whatIsCopiedByHandIsWaitedFor()
 
 void TestImageSteps::whatABrokenOffCopyLeftIsReplaced()
 {
-    QVERIFY(QDir().mkpath(m_site->imageFolder)); // what an earlier run of ours was sending
-    QVERIFY(writeFile(m_site->imageFolder + u'/' + fileName(), lab::imageFile(u"ours"_s)));
+    QVERIFY(QDir().mkpath(m_cluster->images->path)); // what an earlier run of ours was sending
+    QVERIFY(writeFile(m_cluster->images->path + u'/' + fileName(), lab::imageFile(u"ours"_s)));
     const auto begun = beginUpload();
     m_bench->world.tasks.kill(LabBench::data(begun).toString(), true);
     m_bench->scheduler.advance(std::chrono::minutes(5));
@@ -316,13 +315,13 @@ void TestImageSteps::withoutInternetWeSendIt()
 
 void TestImageSteps::whatTheCastleSaysGoes()
 {
-    m_site->castle.providers[u"home"_s].imageTransfer = ImageTransfer::Upload;
+    m_cluster->settings.imageTransfer = ImageTransfer::Upload;
     QVERIFY(run().has_value());
     QCOMPARE(m_sent.size(), 1);
     QCOMPARE(sent("/upload"), 1);
 
     init();
-    m_site->castle.providers[u"home"_s].imageTransfer = ImageTransfer::Download;
+    m_cluster->settings.imageTransfer = ImageTransfer::Download;
     withhold();
     const auto refused = run();
     QVERIFY(!refused.has_value());

@@ -54,7 +54,7 @@ private:
 
     std::unique_ptr<LabBench> m_bench;
     std::shared_ptr<LabTransport::Wire> m_wire;
-    Provider m_provider;
+    ProxmoxSettings m_provider;
     QList<RequiredRight> m_required;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // What a server offers to somebody who connects to it, from the lab's Proxmox in virtual time.
+#include "backends/engine/preflight/preflight.h"
+#include "backends/engine/site.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/survey.h"
 #include "backends/secrets/keystores/environmentkeystore.h"
@@ -8,6 +10,7 @@
 #include "tests/support/await.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/labtransport.h"
+#include "tests/support/proxmoxover.h"
 
 #include <QTest>
 
@@ -65,9 +68,9 @@ public:
     }
 };
 
-Provider choice()
+ProxmoxSettings choice()
 {
-    Provider provider;
+    ProxmoxSettings provider;
     provider.pool = u"tazlab"_s;
     provider.diskStorage = u"vmdata"_s;
     provider.imageStorage = u"local"_s;
@@ -155,7 +158,7 @@ void TestSurvey::usesAVnetOfAnotherZone()
             m_bench->world.access.grant(who, u"/sdn/zones/office"_s, privileges);
         }
     };
-    Provider provider = choice();
+    ProxmoxSettings provider = choice();
     provider.bridges = {{u"lan"_s, u"blue"_s}};
     const auto judge = [&](const ProviderView &view) {
         return judgeProvider(u"home"_s, provider, {u"pve1"_s}, view);
@@ -251,18 +254,19 @@ void TestSurvey::slowAnswersAreNoWrongClock()
     auto site = std::make_shared<Site>();
     site->castle = CastleBuilder().controlPlanes(1).workers(0).castle();
     site->castle.groups.first().hosts = {{u"home"_s, u"pve1"_s}};
-    site->machines = machinesOf(site->castle);
     site->clock = std::make_shared<VirtualClock>(m_bench->scheduler);
     site->addresses = std::make_shared<Nowhere>();
     site->keys = std::make_shared<EnvironmentKeyStore>();
-    site->providers.insert(u"home"_s, client("castello@pve!app=secret"));
+    site->providers.insert(u"home"_s,
+        proxmoxOver(std::make_shared<const LabTransport>(m_wire), site->castle, site->clock));
     Plan plan;
     Step step;
     step.kind = StepKind::CreateVm;
-    step.machine = site->machines.first().id;
+    step.machine = machinesOf(site->castle).first().id;
     plan.steps.append(step);
     const auto begin = m_bench->scheduler.now();
-    const auto findings = runInVirtualTime(m_bench->scheduler, preflight(site, plan, {}));
+    const auto findings = runInVirtualTime(
+        m_bench->scheduler, preflight(std::make_shared<Cluster>(site), plan, {}));
     QVERIFY(findings && *findings);
     QVERIFY(m_bench->scheduler.now() - begin > 100s);
     for (const Diagnostic &finding : **findings) {

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/preflight/preflight.h"
+#include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/providers/proxmox/preflight/rights.h"
+#include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/castlebuilder.h"
 
 #include <QTest>
@@ -19,7 +20,7 @@ constexpr qint64 kTebibyte = 1024LL * 1024 * 1024 * 1024;
 Castle clonedCastle()
 {
     Castle castle = CastleBuilder().castle();
-    castle.providers[u"home"_s].templateVm = u"talos"_s;
+    proxmoxOf(castle.providers[u"home"_s]).templateVm = u"talos"_s;
     return castle;
 }
 
@@ -182,7 +183,7 @@ void TestTemplateRules::findsWhatIsWrong_data()
         u"linked clones (lvm)"_s,
         [](ProviderView &view, Castle &castle) {
             view.storages[u"pve"_s].first().type = u"lvm"_s;
-            castle.providers[u"home"_s].linkedClone = true;
+            proxmoxOf(castle.providers[u"home"_s]).linkedClone = true;
         });
     QTest::newRow("a second card") << Spoil([](ProviderView &view, Castle &) {
         view.templates.first().content->bridges = {u"vmbr0"_s, u"vmbr0"_s};

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/providers/providerpage.h"
+
+#include "app/providers/providerui.h"
+#include "model/castle/machine.h"
+#include "model/edit/itempath.h"
+#include "model/providers/providerkind.h"
+
+#include <QCoreApplication>
+#include <QDesktopServices>
+#include <QMessageBox>
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Text
+{
+    Q_DECLARE_TR_FUNCTIONS(castello::ProviderPage)
+};
+
+std::optional<ProviderUi> uiAt(const Castle &castle, const HostRef &host)
+{
+    const QList<ProviderUi> all = providerUis();
+    const auto found = std::ranges::find(all, &kindAt(castle, host), &ProviderUi::kind);
+    return found == all.cend() ? std::nullopt : std::optional(*found);
+}
+
+Result<QUrl> pageOf(const Castle &castle, const VmRef &place)
+{
+    if (const auto ui = uiAt(castle, place.host)) {
+        return ui->page(castle.providers.value(place.host.provider), place);
+    }
+    return failure(
+        ErrorCode::NotFound, Text::tr("Castello knows no web interface of this provider"));
+}
+
+/// Where the item is drawn; for one that has no host, at the first provider.
+HostRef hostOfItem(const Castle &castle, const QString &path)
+{
+    const HostRef first {castle.providers.keys().value(0), {}};
+    const Group *group = itemKindAt(path) == ItemKind::Machine
+        ? castle.findGroup(path.section(u'.', 1, 1))
+        : nullptr;
+    return (group ? hostOf(*group, std::max(1, path.section(u'-', -1).toInt())) : hostAt(path))
+        .value_or(first);
+}
+
+} // namespace
+
+Result<QUrl> providerPage(const Workspace &workspace, const QString &path)
+{
+    const auto kind = itemKindAt(path);
+    if (kind != ItemKind::Machine && kind != ItemKind::Host) {
+        return failure(ErrorCode::InvalidInput, Text::tr("Select a machine or a host first"));
+    }
+    if (workspace.run.place() == Place::Lab) {
+        return failure(ErrorCode::NotFound,
+            Text::tr("The lab has no web interface; choose the castle's own providers as the "
+                     "place"));
+    }
+    const Castle &castle = workspace.session.castle();
+    if (kind == ItemKind::Host) {
+        return pageOf(castle, {*hostAt(path), {}});
+    }
+    const QList<Machine> machines = machinesOf(castle);
+    const auto machine = std::ranges::find(machines, path.section(u'.', 3), &Machine::name);
+    const ObservedVm *vm = machine == machines.cend() ? nullptr : workspace.live.vmOf(machine->id);
+    if (vm == nullptr) {
+        return failure(
+            ErrorCode::NotFound, Text::tr("This machine has no VM yet; a deploy makes it"));
+    }
+    return pageOf(castle, vm->ref());
+}
+
+QString providerPageText(const Workspace &workspace, const QString &path)
+{
+    const Castle &castle = workspace.session.castle();
+    const auto ui = uiAt(castle, hostOfItem(castle, path));
+    return ui ? ui->openText : Text::tr("Open &in the browser");
+}
+
+void openProviderPage(const Workspace &workspace, const QString &path, QWidget *parent)
+{
+    const auto page = providerPage(workspace, path);
+    if (!page || QDesktopServices::openUrl(*page)) {
+        return;
+    }
+    auto *message = new QMessageBox(QMessageBox::Information,
+        providerPageText(workspace, path).remove(u'&'),
+        Text::tr("No browser could be opened here. The address is:"),
+        QMessageBox::Close,
+        parent);
+    message->setAttribute(Qt::WA_DeleteOnClose);
+    message->setInformativeText(page->toString(QUrl::FullyEncoded));
+    message->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    message->open();
+}
+
+} // namespace castello

@@ -1,0 +1,4 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+target_sources(castello_app PRIVATE cli/adopt.cpp cli/images.cpp cli/provider.cpp)
+add_subdirectory(window)

@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/opening/lab/furniture.h"
+
+#include "backends/engine/folders.h"
+#include "backends/imagefactory/imagefactory.h"
+#include "model/castle/machine.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "model/providers/proxmox/talosimage.h"
+
+#include <QFileInfo>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// What the disk of a template holds in the lab: what the castle's machines need.
+QString labImageOf(const Castle &castle)
+{
+    return imagePath(schematicId(proxmoxSchematic(castle)), castle.versions.talos)
+        .section(u"/image/"_s, 1);
+}
+
+} // namespace
+
+QString labInfrastructure(const Castle &castle)
+{
+    return castle.gitops.infrastructure->remote + u'/'
+        + QFileInfo(rehearsalFolder(castle)).fileName();
+}
+
+LabFurniture furnitureFor(const Castle &castle)
+{
+    LabFurniture furniture;
+    furniture.castle = castle.name;
+    for (const Machine &machine : machinesOf(castle)) {
+        if (!furniture.hosts.contains(machine.host.host)) {
+            furniture.hosts.append(machine.host.host);
+        }
+    }
+    for (const ProviderSettings &given : castle.providers) {
+        const ProxmoxSettings &provider = proxmoxOf(given);
+        furniture.storages.append({provider.diskStorage, {u"images"_s}});
+        furniture.storages.append({provider.imageStorage, {u"import"_s, u"iso"_s}});
+        furniture.bridges += provider.bridges.values();
+        furniture.pools.append(provider.pool);
+    }
+    if (castle.gitops.infrastructure) {
+        furniture.repositories.append(labInfrastructure(castle));
+    }
+    if (castle.gitops.workloads) {
+        furniture.repositories.append(castle.gitops.workloads->remote);
+    }
+    for (const HostRef &host : castle.hosts()) {
+        const ProxmoxSettings provider = proxmoxOf(castle.providers.value(host.provider));
+        if (!provider.templateVm.isEmpty() && furniture.hosts.contains(host.host)) {
+            furniture.templates.append({host.host,
+                provider.templateVm,
+                provider.diskStorage,
+                provider.bridges.isEmpty() ? QString() : provider.bridges.first(),
+                labImageOf(castle)});
+        }
+    }
+    return furniture;
+}
+
+} // namespace castello

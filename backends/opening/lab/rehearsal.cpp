@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/opening/lab/rehearsal.h"
+
+#include "backends/engine/folders.h"
+#include "backends/lab/client/labaddressmap.h"
+#include "backends/lab/client/labkeystore.h"
+#include "backends/lab/client/labpaths.h"
+#include "backends/lab/client/labprocess.h"
+#include "backends/opening/lab/furniture.h"
+#include "backends/opening/makesite.h"
+#include "backends/providers/proxmox/openproxmox.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "model/providers/proxmox/talosimage.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr double kRehearsalSpeed = 20;
+constexpr auto kLoopback = "127.0.0.1"_L1;
+
+std::chrono::system_clock::time_point labTime(const LabStatus &status)
+{
+    return QDateTime::fromString(status.time, Qt::ISODate).toStdSysMilliseconds();
+}
+
+/// The lab's Proxmox VE stands for every provider.
+Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(credentials, lab.credentials(stop));
+    const TlsTrust factoryTrust {GivenAuthorities {credentials.authority}, kLoopback, {}};
+    const QUrl releases(credentials.factoryUrl + "/flux"_L1);
+    if (const auto set = setSources(*site, QUrl(credentials.factoryUrl), releases, factoryTrust);
+        !set) {
+        co_return std::unexpected(set.error());
+    }
+    // The lab's images are not real ones.
+    ProviderOpening opening = openingAt(*site, rehearsalFolder(site->castle) + "/images"_L1);
+    const auto now = [time = site->time] { return wholeSeconds(time()); };
+    const TlsTrust trust {PinnedCertificate {credentials.fingerprint}, {}, {}};
+    const ProxmoxConnection connection {QUrl(credentials.url), trust, credentials.token};
+    for (const QString &key : site->castle.providers.keys()) {
+        opening.key = key;
+        const auto provider = makeProxmox(opening, connection, now);
+        if (!provider) {
+            co_return std::unexpected(provider.error());
+        }
+        site->providers.insert(key, *provider);
+    }
+    co_return {};
+}
+
+/// So that the lab knows what the images of its templates are.
+Async<void> makeLabImagesKnown(std::shared_ptr<Site> site, std::stop_token stop)
+{
+    const bool hasTemplates = std::ranges::any_of(site->castle.providers,
+        [](const ProviderSettings &given) { return !proxmoxOf(given).templateVm.isEmpty(); });
+    if (!hasTemplates) {
+        co_return {};
+    }
+    const Schematic schematic = proxmoxSchematic(site->castle);
+    CASTELLO_CO_CHECK(site->factory->registerSchematic(
+        canonicalText(schematic), schematicId(schematic), std::move(stop)));
+    co_return {};
+}
+
+} // namespace
+
+Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std::stop_token stop)
+{
+    for (const ProviderKind *kind : kindsOf(castle)) {
+        if (kind != ProxmoxSettings::kind()) {
+            co_return failure(ErrorCode::InvalidInput,
+                QCoreApplication::translate("castello::OpenSite",
+                    "the lab does not play %1, so this castle cannot be rehearsed")
+                    .arg(kind->title));
+        }
+    }
+    auto site = makeSite(castle);
+    if (!site) {
+        co_return std::unexpected(site.error());
+    }
+    const std::shared_ptr<Site> made = *site;
+    CASTELLO_CO_TRY(lab, startLab(labFolder(), {{}, speed.value_or(kRehearsalSpeed)}, stop));
+    if (speed) {
+        CASTELLO_CO_CHECK(lab.setSpeed(*speed, stop));
+    }
+    CASTELLO_CO_TRY(status, lab.status(stop));
+    CASTELLO_CO_CHECK(lab.furnish(furnitureFor(castle), stop));
+    made->isLab = true;
+    made->castle.secrets.bundle = SecretsSettings().bundle; // in our folder, whatever the file says
+    made->speed = status.speed;
+    made->filesFolder = rehearsalFolder(castle) + "/infrastructure"_L1;
+    made->stateFolder = rehearsalFolder(castle) + "/journal"_L1;
+    made->fluxFolder = rehearsalFolder(castle) + "/flux"_L1;
+    const QString repositories = labFolder() + "/git"_L1;
+    if (made->infrastructure) {
+        GitRemote &remote = made->infrastructure->remote;
+        made->infrastructure->folder = made->filesFolder;
+        remote.url = labRepositoryPath(repositories, labInfrastructure(castle));
+    }
+    if (made->workloads) {
+        GitRemote &remote = made->workloads->remote;
+        made->workloads->folder = rehearsalFolder(castle) + "/git"_L1;
+        remote.url = labRepositoryPath(repositories, remote.url);
+    }
+    made->extraSubjectNames = {kLoopback};
+    made->dnsToken = Secret("(rehearsal)");
+    made->clock = std::make_shared<SystemClock>(status.speed);
+    made->time = [clock = made->clock, ahead = labTime(status) - made->clock->now()] {
+        return clock->now() + ahead;
+    };
+    made->addresses = std::make_shared<LabAddressMap>(lab);
+    made->network = std::make_shared<SocketNetwork>(made->addresses);
+    made->keys = std::make_shared<LabKeyStore>(lab);
+    CASTELLO_CO_CHECK(connectToLabProviders(made, lab, stop));
+    CASTELLO_CO_CHECK(makeLabImagesKnown(made, stop));
+    co_return made;
+}
+
+} // namespace castello

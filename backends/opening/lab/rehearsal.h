@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/engine/sitepointer.h"
+#include "model/castle/castle.h"
+
+#include <optional>
+
+namespace castello {
+
+/// A castle in the lab, which is started when it does not run and furnished with what the castle
+/// names. Without a speed it stays as fast as it is. Errors: those of startLab and the lab.
+[[nodiscard]] Async<SitePointer> openRehearsal(
+    Castle castle, std::optional<double> speed, std::stop_token stop);
+
+} // namespace castello

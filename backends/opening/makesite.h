@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/engine/site.h"
+#include "backends/providers/opening.h"
+
+/// What the real thing and its rehearsal are made of alike.
+
+namespace castello {
+
+/// Of what the castle says alone, without ways to anything. Errors: InvalidInput (contract).
+[[nodiscard]] Result<std::shared_ptr<Site>> makeSite(const Castle &castle);
+
+/// Sets where images and releases of Flux come from. Errors: InvalidInput.
+[[nodiscard]] Result<void> setSources(
+    Site &site, const QUrl &factoryUrl, const QUrl &releasesUrl, const TlsTrust &trust);
+
+/// What all its providers are given, but for their key. Precondition: the site has its sources.
+[[nodiscard]] ProviderOpening openingAt(const Site &site, const QString &imageFolder);
+
+} // namespace castello

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/opening/opensite.h"
+
+#include "backends/engine/folders.h"
+#include "backends/opening/makesite.h"
+#include "backends/opening/openprovider.h"
+#include "backends/opening/tokens.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Text
+{
+    Q_DECLARE_TR_FUNCTIONS(castello::OpenSite)
+};
+
+Result<std::shared_ptr<Site>> openFiles(
+    const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)
+{
+    if (!castle.id) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("%1 has no id, so its machines could not be told from other castles'. "
+                     "“castello new "
+                     "FILE --from THIS” writes a copy with an id; "
+                     "or rehearse this one with --provider lab")
+                .arg(castle.name));
+    }
+    return makeSite(castle).transform([&](std::shared_ptr<Site> made) {
+        const QFileInfo place(file);
+        made->filesFolder = place.absolutePath();
+        made->castleFile = place.fileName();
+        if (made->infrastructure) {
+            made->infrastructure->folder = made->filesFolder;
+        }
+        made->clock = std::make_shared<SystemClock>();
+        made->addresses = std::make_shared<DirectAddressMap>();
+        made->network = std::make_shared<SocketNetwork>(made->addresses);
+        made->keys = std::move(keys);
+        return made;
+    });
+}
+
+} // namespace
+
+Result<SitePointer> openWithoutProviders(
+    const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)
+{
+    return openFiles(castle, file, std::move(keys));
+}
+
+Async<SitePointer> openRealSite(Castle castle,
+    QString file,
+    std::shared_ptr<KeyStore> keys,
+    ProviderLogins logins,
+    std::stop_token stop)
+{
+    const auto opened = openFiles(castle, file, keys);
+    if (!opened) {
+        co_return std::unexpected(opened.error());
+    }
+    const std::shared_ptr<Site> site = *opened;
+    if (const auto set = setSources(*site,
+            ImageFactory::defaultUrl(),
+            FluxReleases::defaultUrl(),
+            {SystemAuthorities {}, {}, {}});
+        !set) {
+        co_return std::unexpected(set.error());
+    }
+    ProviderOpening opening = openingAt(*site, imageFolder());
+    opening.logins = logins;
+    for (const QString &key : castle.providers.keys()) {
+        opening.key = key;
+        const auto provider = co_await openProvider(opening, stop);
+        if (!provider) {
+            co_return std::unexpected(Error(provider.error()).within(u"providers."_s + key));
+        }
+        site->providers.insert(key, *provider);
+    }
+    CASTELLO_CO_CHECK(findTokens(site, logins, stop));
+    co_return site;
+}
+
+} // namespace castello

@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/proxmox/preflight/preflight.h"
+
+#include "backends/providers/proxmox/preflight/providerview.h"
+#include "backends/providers/proxmox/preflight/questions.h"
+
+namespace castello {
+
+using namespace preflighting;
+
+namespace {
+
+/// Awaits an answer and puts it where it belongs.
+template <class T>
+Async<void> put(Async<T> asked, T *place)
+{
+    CASTELLO_CO_TRY(answer, std::move(asked));
+    *place = std::move(answer);
+    co_return {};
+}
+
+Async<void> seePool(Async<QStringList> asked, QString pool, bool *hasPool)
+{
+    CASTELLO_CO_TRY(pools, std::move(asked));
+    *hasPool = pools.contains(pool);
+    co_return {};
+}
+
+/// The lab's clock runs faster than life, so that nothing can be said about it.
+std::chrono::seconds clockAhead(const ProxmoxCluster &cluster, const QDateTime &date)
+{
+    if (cluster.time || !date.isValid()) {
+        return {};
+    }
+    return std::chrono::duration_cast<std::chrono::seconds>(
+        date.toStdSysMilliseconds() - cluster.clock->now());
+}
+
+/// The clocks are compared as the answer comes: those to other questions may take a minute.
+Async<void> seeRelease(
+    ProxmoxPointer cluster, Async<ProxmoxRelease> asked, std::shared_ptr<ProviderView> view)
+{
+    CASTELLO_CO_TRY(release, std::move(asked));
+    view->release = release;
+    view->clockAhead = clockAhead(*cluster, release.date);
+    co_return {};
+}
+
+QList<Question> questionsFor(const ProxmoxPointer &cluster,
+    const QList<HostRef> &hosts,
+    const std::shared_ptr<ProviderView> &view,
+    const std::stop_token &stop)
+{
+    const auto proxmox = cluster->client;
+    const QString pool = cluster->settings.pool;
+    QList<Question> questions {
+        [=] { return seeRelease(cluster, proxmox->release(stop), view); },
+        [=] { return put(proxmox->permissions(stop), &view->permissions); },
+        [=] { return put(proxmox->vnets(stop), &view->vnets); },
+        [=] { return seePool(proxmox->pools(stop), pool, &view->hasPool); },
+    };
+    if (view->hosts.isEmpty()) {
+        questions.append([=] { return put(proxmox->hosts(stop), &view->hosts); });
+    }
+    for (const HostRef &host : hosts) {
+        questions += questionsAboutHost(proxmox, host, view, stop);
+    }
+    return questions;
+}
+
+} // namespace
+
+Async<QList<Diagnostic>> checkCluster(
+    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
+{
+    QList<HostRef> hosts;
+    for (const Machine &machine : std::as_const(machines)) {
+        if (!hosts.contains(machine.host)) {
+            hosts.append(machine.host);
+        }
+    }
+    const auto view = std::make_shared<ProviderView>();
+    view->token = cluster->client->tokenName();
+    view->templates = cluster->templates; // as was just observed
+    view->hosts = cluster->inventory.hosts;
+    CASTELLO_CO_CHECK(askAll(questionsFor(cluster, hosts, view, stop)));
+    co_return judgeProvider(cluster->castle, cluster->key, machines, *view);
+}
+
+} // namespace castello

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/providers/proxmox/proxmoxcluster.h"
+
+namespace castello {
+
+/// What one provider told about itself; what it would not tell is left out.
+struct ProviderView
+{
+    QString token; ///< USER@REALM!ID
+    ProxmoxRelease release;
+    std::chrono::seconds clockAhead {0}; ///< the server's clock before ours
+    ProxmoxPermissions permissions;
+    QList<ProxmoxHost> hosts;
+    QMap<QString, Error> troubles; ///< hosts that could not be asked
+    QMap<QString, QList<ProxmoxStorage>> storages; ///< by host
+    QMap<QString, QStringList> bridges; ///< by host; vnets, too
+    QMap<QString, QList<IpAddress>> addresses; ///< by host
+    QMap<QString, QString> vnets; ///< name → zone, of those that the token may audit
+    QMap<QString, QStringList> processorFlags; ///< by host
+    QList<SeenTemplate> templates; ///< that the castle can mean; of a provider that names one
+    bool hasPool = true;
+
+    /// What the release can do; of one that Castello cannot use, what the newest can.
+    [[nodiscard]] ProxmoxCapabilities capabilities() const
+    {
+        return ProxmoxCapabilities::of(release).value_or(ProxmoxCapabilities());
+    }
+};
+
+/// Whether a provider can take these machines: release, clock, rights, pool, hosts and what they
+/// have to spare, storages and their content, bridges, templates. Pure; errors stand in the way,
+/// warnings do not. `machines` are those that are to be created at this provider.
+[[nodiscard]] QList<Diagnostic> judgeProvider(const Castle &castle,
+    const QString &provider,
+    const QList<Machine> &machines,
+    const ProviderView &view);
+
+/// The same for one that no machine lives on yet, as it is to be written into the castle: whether
+/// these hosts could take machines.
+[[nodiscard]] QList<Diagnostic> judgeProvider(const QString &key,
+    const ProxmoxSettings &provider,
+    const QStringList &hosts,
+    const ProviderView &view);
+
+} // namespace castello

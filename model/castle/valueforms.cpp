@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/castle/valueforms.h"
+
+#include "model/providers/providerkind.h"
+#include "model/yaml/yamlreader.h"
+#include "model/yaml/yamlscalar.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+namespace castello::grammar {
+
+namespace {
+
+struct ReaderText
+{
+    Q_DECLARE_TR_FUNCTIONS(castello::CastleReader)
+};
+
+} // namespace
+
+bool read(const Cursor &cursor, QUuid &target)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"(\A[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}\z)"));
+    const std::optional<QString> text = cursor.expectScalar();
+    target = text && form.match(*text).hasMatch() ? QUuid::fromString(*text) : QUuid();
+    if (text && target.isNull()) {
+        cursor.report(QStringLiteral("bad-value"),
+            ReaderText::tr("“%1” is not a UUID; castello new makes one").arg(*text));
+    }
+    return !target.isNull();
+}
+
+void write(const LeafWriter &writer, const QUuid &id)
+{
+    writer.value(id.toString(QUuid::WithoutBraces));
+}
+
+bool read(const Cursor &cursor, HostRef &target)
+{
+    const std::optional<QString> text = cursor.expectText();
+    if (!text) {
+        return false;
+    }
+    const QStringList parts = text->split(u'/');
+    if (parts.size() != 2 || parts.contains(QString())) {
+        cursor.report(QStringLiteral("bad-value"),
+            ReaderText::tr("“%1” is not a host; write provider and host, for example home/%2")
+                .arg(*text, usualKind().usualHost));
+        return false;
+    }
+    target = {parts.first(), parts.last()};
+    return true;
+}
+
+void write(const LeafWriter &writer, const HostRef &host)
+{
+    write(writer, host.toString());
+}
+
+/// A document of Talos's own, a text with some of them, or `@FILE`, which is read later.
+bool read(const Cursor &cursor, TalosPatch &target)
+{
+    if (cursor.value().isMapping()) {
+        target.documents = {cursor.value()};
+        return true;
+    }
+    const std::optional<QString> text = cursor.expectText();
+    if (!text) {
+        return false;
+    }
+    if (text->startsWith(u'@')) {
+        target.file = text->sliced(1);
+        return true;
+    }
+    const auto documents = readYamlDocuments(text->toUtf8());
+    if (!documents) {
+        cursor.report(QStringLiteral("bad-value"),
+            ReaderText::tr("This patch is no YAML: line %1: %2")
+                .arg(documents.error().position.line)
+                .arg(documents.error().message));
+        return false;
+    }
+    if (documents->isEmpty() || !std::ranges::all_of(*documents, &YamlValue::isMapping)) {
+        cursor.report(QStringLiteral("bad-value"),
+            ReaderText::tr("A patch is a part of a Talos machine config, for example "
+                           "{machine: {sysctls: {vm.max_map_count: \"262144\"}}}"));
+        return false;
+    }
+    target.documents = *documents;
+    return true;
+}
+
+void write(const LeafWriter &writer, const TalosPatch &patch)
+{
+    if (!patch.file.isEmpty()) {
+        writer.value(quotedYaml(u'@' + patch.file));
+        return;
+    }
+    for (const YamlValue &document : patch.documents) {
+        writer.value(flowYaml(document));
+    }
+}
+
+} // namespace castello::grammar

@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+#include <chrono>
+#include <optional>
+#include <span>
+
+namespace castello {
+
+/// What a step does. One kind is one piece of work that a backend can be asked for, that is
+/// repeatable or can tell whether it happened, and that a person would name.
+enum class StepKind {
+    EnsureSecrets, ///< bundle exists, encrypted
+    EnsureImage, ///< per image storage: the image lies there
+    CreateResource, ///< what the whole castle has once at its provider: a network, a balancer
+    CreateVm, ///< create call and its task; ends with a configured, tagged VM that is off
+    ConfigureVm, ///< size, disks, network card and first address of a VM that exists
+    ResizeDisk, ///< every disk that is smaller than the castle says
+    StartVm,
+    AwaitMaintenance, ///< Talos answers without a config, and is the machine we planned
+    ApplyConfig,
+    AwaitTalos, ///< the machine's own API answers with the cluster's certificates
+    UpdateConfig, ///< a machine that has a config takes the one that the castle describes now
+    EjectIso, ///< Talos is on the disk: the VM no longer needs the ISO to start
+    Bootstrap, ///< once per cluster
+    AwaitEtcdMember,
+    FetchKubeconfig,
+    AwaitKubernetes, ///< readyz
+    AwaitReady, ///< the Kubernetes node is Ready
+    PushWorkloads, ///< the workloads repository has what the castle describes
+    InstallFlux, ///< its controllers run, in the castle's version
+    ConnectFlux, ///< Flux has its keys and reads the workloads repository
+    AwaitFlux, ///< one Kustomization is ready at the repository's newest revision
+    RemoveLonghorn, ///< with every volume; only where the castle does without it
+    KeepCertificates, ///< those of the web outlive the cluster that is destroyed
+    CordonAndDrain,
+    Uncordon, ///< takes back what we cordoned; what a person cordoned stays so
+    SnapshotEtcd, ///< a copy of etcd on this computer, before a control plane is taken away
+    LeaveEtcd,
+    DeleteKubernetesNode,
+    ShutDownVm, ///< the machine ends in order; StopVm pulls the plug
+    StopVm,
+    DestroyVm,
+    DeleteResource,
+};
+
+/// Everything that is said of a kind of step.
+struct StepKindRow
+{
+    StepKind kind;
+    const char *name; ///< stable, as in step ids: `create-vm`
+    const char *title; ///< to be translated in the context `castello::Step`; %1 is the subject
+    std::chrono::seconds expected; ///< on the machines that we know
+    std::chrono::seconds deadline; ///< then it is given up
+};
+
+/// All of them, each once.
+[[nodiscard]] std::span<const StepKindRow> stepKinds();
+[[nodiscard]] const StepKindRow &rowOf(StepKind kind);
+
+[[nodiscard]] QString toString(StepKind kind); ///< the name
+/// The inverse of toString; nothing for another word.
+[[nodiscard]] std::optional<StepKind> stepKindNamed(QStringView name);
+
+} // namespace castello

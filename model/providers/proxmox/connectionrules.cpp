@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/edit/alterations.h"
+#include "model/providers/providerkind.h"
+#include "model/providers/proxmox/proxmoxrules.h"
+#include "model/validate/quickfixes.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace castello {
+
+namespace {
+
+using namespace Qt::StringLiterals;
+
+struct MachineRulesText
+{
+    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
+};
+
+/// By its form: PEM or its base64 alone, DER inside. Whether it can be used is known when it is.
+bool isCertificate(const QString &text)
+{
+    static const QRegularExpression label(u"-----(BEGIN|END) CERTIFICATE-----"_s);
+    const QByteArray base64 = QString(text).remove(label).simplified().remove(u' ').toLatin1();
+    const auto der
+        = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
+    return der.decodingStatus == QByteArray::Base64DecodingStatus::Ok
+        && der.decoded.startsWith('\x30') && der.decoded.size() > 100;
+}
+
+quickfix::Fix addBridge(const Castle &castle, const QString &provider, const QString &network)
+{
+    Castle after = castle;
+    for (Group &group : after.groups) {
+        connectProviders(after, group);
+    }
+    const QString bridge = networkAt(after.providers.value(provider), network);
+    return quickfix::ifChanged(MachineRulesText::tr("Use %1").arg(bridge), castle, after);
+}
+
+} // namespace
+
+void checkConnections(const Castle &castle, Findings &findings)
+{
+    static const QRegularExpression url(
+        uR"(\Ahttps://(?:[\w.-]+|\[[0-9a-fA-F:]+\])(?::\d{1,5})?/?\z)"_s);
+    static const QRegularExpression fingerprint(uR"(\A[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){31}\z)"_s);
+    const auto providers = providersOf<ProxmoxSettings>(castle);
+    for (const auto &[key, provider] : providers.asKeyValueRange()) {
+        const QStringList path {u"providers"_s, key};
+        if (!url.match(provider.url).hasMatch()) {
+            findings.error("provider-url",
+                path + QStringList {u"url"_s},
+                MachineRulesText::tr("This is not the address of a Proxmox server; write it like "
+                                     "https://192.168.1.10:8006"));
+        }
+        if (!provider.fingerprint.isEmpty()
+            && !fingerprint.match(provider.fingerprint).hasMatch()) {
+            findings.error("provider-fingerprint",
+                path + QStringList {u"fingerprint"_s},
+                MachineRulesText::tr(
+                    "This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal "
+                    "digits with colons"));
+        }
+        if (!provider.authority.isEmpty() && !isCertificate(provider.authority)) {
+            findings.error("provider-authority",
+                path + QStringList {u"authority"_s},
+                MachineRulesText::tr("This is not a certificate; write what stands in "
+                                     "/etc/pve/pve-root-ca.pem of the server"));
+        }
+    }
+    for (const Group &group : castle.groups) {
+        for (const HostRef &host : group.hosts) {
+            const auto provider = providers.constFind(host.provider);
+            for (const auto &[network, range] : group.addresses.asKeyValueRange()) {
+                if (provider != providers.cend() && provider->bridges.value(network).isEmpty()) {
+                    findings.error("bridge-missing",
+                        {u"providers"_s, host.provider, u"bridges"_s},
+                        MachineRulesText::tr(
+                            "“%1” is used by “%2”, and there is no bridge for it here")
+                            .arg(network, group.key),
+                        {},
+                        addBridge(castle, host.provider, network));
+                }
+            }
+        }
+    }
+}
+
+} // namespace castello

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "model/providers/providerkind.h"
+
+namespace castello {
+
+/// How many VMIDs a new group gets, so that it has room to grow.
+[[nodiscard]] int usualVmidCount(MachineRole role);
+/// A range that no group has.
+[[nodiscard]] VmidRange freeVmids(const Castle &castle, int count);
+/// A group's range for `needed` machines: longer at its end where that is free, another one
+/// otherwise.
+[[nodiscard]] VmidRange grownVmids(const Castle &castle, const Group &group, int needed);
+
+/// ProviderKind::fitGroup
+void fitVmids(const Castle &castle, Group &group, GroupEdit edit);
+
+} // namespace castello

@@ -1,0 +1,249 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/providers/proxmox/proxmoxplanner.h"
+
+#include "model/providers/proxmox/machinedisks.h"
+#include "model/providers/proxmox/proxmoxkind.h"
+#include "model/providers/proxmox/talosimage.h"
+#include "model/providers/proxmox/vmdrift.h"
+#include "model/providers/proxmox/vmids.h"
+
+#include <QCoreApplication>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Text
+{
+    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
+};
+
+bool isCloned(const PlanDraft &draft, const HostRef &host)
+{
+    return !proxmoxOf(draft.castle.providers.value(host.provider)).templateVm.isEmpty();
+}
+
+ImagePath imagePathOf(const PlanDraft &draft, const HostRef &host)
+{
+    return draft.world.imagePaths.value(host, ImagePath::Import);
+}
+
+/// The only template there that the castle can mean; without an id when it is not clear which, or
+/// there is none: the preflight says what to do about it.
+TemplateVm templateOn(const PlanDraft &draft, const HostRef &host)
+{
+    QList<TemplateVm> found = draft.world.templates;
+    found.removeIf([&host](const TemplateVm &vm) { return vm.host != host || !vm.isTemplate; });
+    return found.size() == 1 ? found.first() : TemplateVm();
+}
+
+/// The storages that Proxmox locks to make a VM's disks: a linked clone lies where its template
+/// does, its further disks where the castle says.
+QStringList storagesToMakeOn(const PlanDraft &draft, const HostRef &host)
+{
+    const ProxmoxSettings provider = proxmoxOf(draft.castle.providers.value(host.provider));
+    QStringList storages {provider.diskStorage};
+    if (isCloned(draft, host) && provider.linkedClone.value_or(true)) {
+        storages += templateOn(draft, host).storages;
+    }
+    return storages;
+}
+
+/// What there is one of: `home/pve/local-lvm`, or `home/nfs` when every host has the same.
+QString storageRef(const PlanDraft &draft, const HostRef &host, const QString &storage)
+{
+    const bool isShared = draft.world.sharedStorages.value(host.provider).contains(storage);
+    return (isShared ? host.provider : host.toString()) + u'/' + storage;
+}
+
+/// What a step holds that makes or removes volumes on these storages: each of them, as Proxmox
+/// itself does, and one of the host's places.
+QStringList volumeLocks(const PlanDraft &draft, const HostRef &host, QStringList storages)
+{
+    storages.removeDuplicates();
+    QStringList locks;
+    for (const QString &storage : std::as_const(storages)) {
+        locks.append(u"storage:"_s + storageRef(draft, host, storage));
+    }
+    return locks << u"host:"_s + host.toString();
+}
+
+bool installsFromIso(const PlanDraft &draft, const HostRef &host)
+{
+    return !isCloned(draft, host) && imagePathOf(draft, host) == ImagePath::Iso;
+}
+
+/// Whether a VM still has the ISO that Talos installed itself from; one of somebody else's stays.
+bool hasOurIso(const ObservedVm *vm)
+{
+    return vm != nullptr && isImageFileName(vm->iso.section(u'/', -1));
+}
+
+/// Where the host takes its image from; several hosts may have the same place.
+QString imagePlace(const PlanDraft &draft, const HostRef &host)
+{
+    return storageRef(
+        draft, host, proxmoxOf(draft.castle.providers.value(host.provider)).imageStorage);
+}
+
+Step createStep(const PlanDraft &draft, const StepChain &chain)
+{
+    Step step = chain.make(StepKind::CreateVm);
+    const HostRef host = *step.host;
+    if (isCloned(draft, host)) {
+        step.original = templateOn(draft, host).id;
+    } else {
+        step.image = imagePathOf(draft, host);
+    }
+    step.locks += volumeLocks(draft, host, storagesToMakeOn(draft, host));
+    return step;
+}
+
+/// Disks that nobody asks for stay, and no disk shrinks: what is on it would be lost.
+void addDiskNotes(PlanDraft &draft, const QList<Machine> &machines)
+{
+    QStringList larger;
+    for (const Machine &machine : machines) {
+        const ObservedVm vm = draft.ownership.ours.value(machine.id);
+        for (const QString &disk : surplusDisks(machine, vm)) {
+            draft.plan.notes.append(
+                Text::tr("%1 has the disk %2 (%3), which the castle does not ask for; it stays")
+                    .arg(machine.name, disk, vm.disks.value(disk).toString()));
+        }
+        for (const DiskMatch &disk : matchDisks(machine, vm)) {
+            if (disk.isTooLarge()) {
+                larger.append(u"%1 (%2 > %3)"_s.arg(
+                    machine.name, disk.found.toString(), disk.asked.toString()));
+            }
+        }
+    }
+    if (!larger.isEmpty()) {
+        draft.plan.notes.append(
+            Text::tr("disks never shrink, so that these stay larger than the castle says: %1")
+                .arg(larger.join(", "_L1)));
+    }
+}
+
+class ProxmoxPlanner : public ProviderPlanner
+{
+public:
+    [[nodiscard]] Result<void> place(PlanDraft &draft, const QString &provider) const override
+    {
+        return placeMachines(draft, provider);
+    }
+
+    void addPreparation(PlanDraft &draft, const QString &provider) const override
+    {
+        for (const Machine &machine : std::as_const(draft.wanted)) {
+            const HostRef host = draft.places.value(machine.id).host;
+            const QString place = imagePlace(draft, host);
+            if (host.provider != provider || draft.isFinished(machine.id) || isCloned(draft, host)
+                || draft.world.hasImage.value(host)
+                || draft.has(stepId(StepKind::EnsureImage, place))) {
+                continue;
+            }
+            Step step = makeStep(StepKind::EnsureImage, place);
+            step.image = imagePathOf(draft, host);
+            step.host = host;
+            step.locks = volumeLocks(
+                draft, host, {proxmoxOf(draft.castle.providers.value(provider)).imageStorage});
+            draft.add(std::move(step), {});
+        }
+    }
+
+    void addCreation(PlanDraft &draft,
+        StepChain &chain,
+        const Machine &machine,
+        const QList<StepId> &after) const override
+    {
+        const HostRef host = draft.places.value(machine.id).host;
+        chain.then(createStep(draft, chain),
+            after + QList {stepId(StepKind::EnsureImage, imagePlace(draft, host))});
+        if (!installsFromIso(draft, host)) { // a disk made empty has its size
+            chain.then(StepKind::ResizeDisk);
+        }
+    }
+
+    void addFinish(PlanDraft &draft, StepChain &chain, const Machine &machine) const override
+    {
+        const HostRef host = draft.places.value(machine.id).host;
+        if (hasOurIso(draft.lastingVm(machine.id))
+            || (!draft.isFinished(machine.id) && installsFromIso(draft, host))) {
+            chain.then(StepKind::EjectIso);
+        }
+    }
+
+    [[nodiscard]] QStringList locksOf(const PlanDraft &draft, const Step &step) const override
+    {
+        if (step.kind == StepKind::StartVm) {
+            return {u"host:"_s + step.host->toString()}; // not all machines of a host at once
+        }
+        return step.kind == StepKind::DestroyVm ? volumeLocks(draft, *step.host, step.storages)
+                                                : QStringList();
+    }
+
+    [[nodiscard]] QList<AttributeChange> attributesOf(
+        const PlanDraft &draft, const Machine &machine) const override
+    {
+        const VmRef place = draft.places.value(machine.id);
+        const TemplateVm original = templateOn(draft, place.host);
+        QList<AttributeChange> attributes {
+            {u"host"_s, {}, place.host.toString()},
+            {ProxmoxSettings::kind()->idKey, {}, place.id},
+            {u"address"_s, {}, machine.address().toString()},
+            {u"cores"_s, {}, QString::number(machine.cores)},
+            {u"memory"_s, {}, machine.memory.toString()},
+            {u"systemDisk"_s, {}, machine.systemDisk.toString()},
+        };
+        for (const auto &[name, size] : machine.dataDisks.asKeyValueRange()) {
+            attributes.append({u"dataDisks.%1"_s.arg(name), {}, size.toString()});
+        }
+        if (isCloned(draft, place.host) && !original.id.isEmpty()) {
+            attributes.append({u"template"_s, {}, u"%1 (%2)"_s.arg(original.id, original.name)});
+        }
+        return attributes;
+    }
+
+    [[nodiscard]] QList<AttributeChange> driftOf(
+        const Machine &machine, const ObservedVm &vm) const override
+    {
+        return castello::driftOf(machine, vm);
+    }
+
+    [[nodiscard]] bool canTellDisks(const Machine &machine, const ObservedVm &vm) const override
+    {
+        return castello::canTellDisks(machine, vm);
+    }
+
+    void addNotes(PlanDraft &draft, const QString &provider) const override
+    {
+        QList<Machine> staying;
+        for (const Machine &machine : std::as_const(draft.wanted)) {
+            const VmRef place = draft.places.value(machine.id);
+            if (place.host.provider != provider) {
+                continue;
+            }
+            if (place.id != machine.preferredId && draft.findVm(machine.id) == nullptr) {
+                draft.plan.notes.append(Text::tr("VMID %1 is taken, so %2 gets %3")
+                        .arg(machine.preferredId, machine.name, place.id));
+            }
+            if (!draft.isRemade(machine.id)) {
+                staying.append(machine);
+            }
+        }
+        addDiskNotes(draft, staying);
+    }
+};
+
+} // namespace
+
+const ProviderPlanner &proxmoxPlanner()
+{
+    static const ProxmoxPlanner planner;
+    return planner;
+}
+
+} // namespace castello

@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "model/providers/imagepath.h"
+
+#include <QMap>
+#include <QString>
+#include <QStringList>
+
+#include <optional>
+
+namespace castello {
+
+struct ProviderKind;
+
+/// Who brings an image onto the storage.
+enum class ImageTransfer {
+    Auto, ///< the host, where the token may have it do so; else this computer
+    Download, ///< the host fetches it
+    Upload, ///< this computer fetches it and sends it there
+};
+
+/// The one that Proxmox's installer makes.
+inline constexpr QLatin1StringView kUsualBridge {"vmbr0"};
+
+/// Of its API and its web interface, where a URL names none.
+inline constexpr quint16 kProxmoxPort = 8006;
+
+/// A server or cluster of Proxmox VE on which machines can live.
+struct ProxmoxSettings
+{
+    QString url; ///< https://HOST:8006
+    QString
+        fingerprint; ///< pinned SHA-256 of the server certificate, `AA:BB:…`; empty = system CAs
+    /// Certificate of the authority that signed the server's: PEM, or its base64 alone; goes before
+    /// the fingerprint, and outlives it: Proxmox renews a server's certificate by itself.
+    QString authority;
+    QString credentials; ///< name of an entry in the key store
+    QString pool;
+    QString diskStorage;
+    QString imageStorage;
+    QMap<QString, QString> bridges; ///< network key → bridge
+    QStringList hosts; ///< that the castle may use, besides those that groups name
+    /// Name or VMID of a template that machines are cloned from, on each host that is used; empty =
+    /// they get their disks from an image.
+    QString templateVm;
+    /// Whether a clone holds only what differs from the template; unset = where its storage can.
+    std::optional<bool> linkedClone;
+    ImagePath image = ImagePath::Auto;
+    ImageTransfer imageTransfer = ImageTransfer::Auto;
+    friend bool operator==(const ProxmoxSettings &, const ProxmoxSettings &) = default;
+
+    [[nodiscard]] static const ProviderKind *kind();
+};
+
+/// First and last VMID, both included.
+struct VmidRange
+{
+    int first = 0;
+    int last = 0;
+    [[nodiscard]] bool contains(int vmid) const { return vmid >= first && vmid <= last; }
+    friend bool operator==(const VmidRange &, const VmidRange &) = default;
+};
+
+/// What only a VM on Proxmox VE has: as a group asks for it, or as it was seen.
+struct ProxmoxOptions
+{
+    VmidRange vmids {}; ///< of its group; never seen
+    QString cpuType {}; ///< empty = what Talos runs on everywhere
+    bool hasCloudInitDrive = false; ///< only seen: every VM of ours gets one
+    friend bool operator==(const ProxmoxOptions &, const ProxmoxOptions &) = default;
+};
+
+} // namespace castello

@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/backends/engine/stage.h"
+
+#include "backends/lab/client/labpaths.h"
+#include "backends/lab/guests/flux/fluxrelease.h"
+#include "backends/secrets/age/agekeys.h"
+#include "backends/secrets/pki/talosbundle.h"
+#include "backends/secrets/sops/bundlefile.h"
+#include "model/generate/flux/generateflux.h"
+#include "model/plan/ownership.h"
+#include "tests/backends/engine/guestnetwork.h"
+#include "tests/support/factorytransport.h"
+#include "tests/support/files.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QDirIterator>
+#include <QFile>
+
+namespace castello::test {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr lab::Scheduler::Time kBeginning {std::chrono::milliseconds {1'795'368'000'000}};
+const QUuid kCastleId(u"0b5c1c7e-6f7a-4f0e-9d65-3a1f2b9c8d7e"_s);
+const QString kBundle = u"infrastructure/talos/secrets.sops.yaml"_s;
+
+/// Making them takes a second, most of it for one long key.
+struct OperatorsSecrets
+{
+    Secret identity;
+    SecretsBundle bundle;
+};
+
+const OperatorsSecrets &operatorsSecrets()
+{
+    static const OperatorsSecrets made {AgeIdentity::create().value().toText(),
+        createSecretsBundle(QDateTime::currentDateTimeUtc().addSecs(-3600)).value()};
+    return made;
+}
+
+class HastyClock : public VirtualClock
+{
+public:
+    using VirtualClock::VirtualClock;
+    [[nodiscard]] Async<void> sleepFor(
+        std::chrono::milliseconds duration, std::stop_token stop) const override
+    {
+        constexpr auto kMoment = 50ms;
+        constexpr auto kLongestPause = 10s; // deadlines are longer
+        return VirtualClock::sleepFor(
+            duration <= kLongestPause ? std::min(duration, kMoment) : duration, std::move(stop));
+    }
+};
+
+Async<StageOutcome> planAndRun(SitePointer site, Plan::Purpose purpose, std::stop_token stop)
+{
+    StageOutcome outcome;
+    const auto journal = takeJournal(*site);
+    if (!journal) {
+        co_return std::unexpected(journal.error());
+    }
+    CASTELLO_CO_TRY(planned, observeAndPlan(site, purpose, stop));
+    outcome.plan = planned.plan;
+    const auto listen = [&outcome, clock = site->clock](const RunEvent &event) {
+        outcome.said.append({clock->now(), event.error ? event.error->toString() : event.message});
+        if (event.state != StepState::Running) {
+            outcome.times.insert(event.step, event.elapsed);
+            outcome.words << event.step + u": "_s
+                    + (event.error ? event.error->toString() : event.message);
+        }
+    };
+    const auto begun = site->clock->now();
+    CASTELLO_CO_TRY(run, carryOut(planned.cluster, *journal, outcome.plan, listen, stop));
+    outcome.run = run;
+    outcome.took
+        = std::chrono::duration_cast<std::chrono::milliseconds>(site->clock->now() - begun);
+    co_return outcome;
+}
+
+} // namespace
+
+Stage::Stage(Castle wanted)
+    : m_folder(quickFolder())
+    , universe(kBeginning, m_folder.filePath(u"git"_s))
+    , castle(std::move(wanted))
+{
+    castle.id = kCastleId;
+    castle.gitops = {};
+    const OperatorsSecrets &secrets = operatorsSecrets();
+    m_keys->entries.insert(kOperatorIdentityName, secrets.identity);
+    const QString path = m_folder.filePath(kBundle);
+    QDir().mkpath(QFileInfo(path).path());
+    const auto written = createBundleFile(path,
+        secrets.bundle,
+        {AgeIdentity::parse(secrets.identity).value().recipient()},
+        QDateTime::currentDateTimeUtc());
+    Q_ASSERT(written);
+}
+
+std::shared_ptr<Site> Stage::open()
+{
+    const auto passes = [this](const QString &call) { return fate ? fate(call) : Fate::Answered; };
+    const auto tells = [this](const QString &call) {
+        if (arrived) {
+            arrived(call);
+        }
+    };
+    auto site = std::make_shared<Site>();
+    site->castle = castle;
+    site->castleId = kCastleId;
+    site->isLab = true; // secrets are encrypted for whoever the key store knows
+    site->contract = TalosContract::find(castle.versions.contract).value();
+    site->filesFolder = m_folder.filePath(u"infrastructure"_s);
+    site->stateFolder = m_folder.filePath(journal);
+    site->clock = isHasty ? std::make_shared<HastyClock>(universe.scheduler)
+                          : std::make_shared<VirtualClock>(universe.scheduler);
+    site->time = [clock = site->clock] { return clock->now(); };
+    site->keys = m_keys;
+    site->dnsToken = Secret("(rehearsal)");
+    const auto wire = std::make_shared<GuestWire>(
+        GuestWire {universe.scheduler, universe.guests, passes, tells});
+    site->network = std::make_shared<GuestNetwork>(wire);
+    site->factory.emplace(ImageFactory::defaultUrl(),
+        std::make_shared<const FactoryTransport>(
+            [this](const lab::ApiRequest &request) { return universe.factory.handle(request); }),
+        std::make_shared<const DirectAddressMap>());
+    if (const auto &kept = castle.gitops.infrastructure) {
+        (void)universe.git.addRepository(kept->remote);
+        site->infrastructure = WorkTree {site->filesFolder,
+            {labRepositoryPath(m_folder.filePath(u"git"_s), kept->remote), kept->branch, {}}};
+    }
+    if (hasFlux(castle)) {
+        const GitRepository &workloads = *castle.gitops.workloads;
+        (void)universe.git.addRepository(workloads.remote);
+        site->workloads = GitCopy {m_folder.filePath(u"copy"_s),
+            {labRepositoryPath(m_folder.filePath(u"git"_s), workloads.remote),
+                workloads.branch,
+                {}}};
+        site->fluxFolder = m_folder.filePath(u"flux"_s);
+        site->fluxReleases.emplace(QUrl(u"https://releases/flux"_s),
+            std::make_shared<const FactoryTransport>(lab::serveFluxRelease),
+            std::make_shared<const DirectAddressMap>());
+    }
+    connect(site, *wire);
+    return site;
+}
+
+std::optional<Result<StageOutcome>> Stage::run(Plan::Purpose purpose, std::stop_token stop)
+{
+    return runInVirtualTime(universe.scheduler, planAndRun(open(), purpose, std::move(stop)));
+}
+
+std::optional<Result<PlannedWorld>> Stage::plan(Plan::Purpose purpose)
+{
+    return runInVirtualTime(universe.scheduler, observeAndPlan(open(), purpose, {}));
+}
+
+Stage::Files Stage::files() const
+{
+    Files files;
+    QDirIterator paths(m_folder.path(), QDir::Files, QDirIterator::Subdirectories);
+    while (paths.hasNext()) {
+        QFile file(paths.next());
+        if (!file.fileName().endsWith(u".lock") && file.open(QIODevice::ReadOnly)) {
+            files.insert(QDir(m_folder.path()).relativeFilePath(file.fileName()), file.readAll());
+        }
+    }
+    return files;
+}
+
+void Stage::restore(const Files &files)
+{
+    for (const QString &path : this->files().keys()) {
+        QFile::remove(m_folder.filePath(path));
+    }
+    for (const auto &[path, content] : files.asKeyValueRange()) {
+        const QString whole = m_folder.filePath(path);
+        QDir().mkpath(QFileInfo(whole).path());
+        QFile file(whole);
+        if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()) {
+            qFatal("%s cannot be written", qPrintable(whole));
+        }
+    }
+}
+
+} // namespace castello::test

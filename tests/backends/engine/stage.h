@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/engine/engine.h"
+#include "backends/engine/site.h"
+#include "backends/lab/shell/universe.h"
+#include "tests/support/labtransport.h"
+#include "tests/support/memorykeystore.h"
+
+#include <QTemporaryDir>
+
+namespace castello::test {
+
+struct GuestWire;
+
+/// A run that was planned at once before.
+struct StageOutcome
+{
+    Plan plan;
+    RunOutcome run;
+    QStringList words; ///< what each step came to, in the order of their ends
+    QHash<StepId, std::chrono::milliseconds> times; ///< of each step
+    std::chrono::milliseconds took {0};
+    /// Everything that steps said, errors too, with the time on the stage.
+    QList<std::pair<std::chrono::system_clock::time_point, QString>> said;
+
+    [[nodiscard]] bool isComplete() const { return run.isComplete(); }
+};
+
+/// A castle's whole life in virtual time: the real engine, runner and journal on one side, the
+/// lab's Talos machines and their Kubernetes on the other, and between them
+/// no socket but a place where every call passes. The castle's secrets are the same on every stage.
+class Stage
+{
+    QTemporaryDir m_folder;
+
+public:
+    /// Without its repositories: Flux has tests of its own, which give them back.
+    explicit Stage(Castle castle);
+    virtual ~Stage() = default;
+
+    lab::Universe universe;
+    Castle castle; ///< what the next run shall make of the world
+    /// Nobody sleeps longer than a moment between two looks, so that each step ends when what it
+    /// waits for has come.
+    bool isHasty = false;
+    /// The folder of the journal; another one is another computer's, on which the same castle lies.
+    QString journal = QStringLiteral("journal");
+
+    /// What becomes of a call that is made now (`POST /api2/json/nodes/pve/qemu`, `192.168.1.151
+    /// Bootstrap`); may be none.
+    std::function<Fate(const QString &)> fate;
+    /// Told of a call right before it is carried out; may be none.
+    std::function<void(const QString &)> arrived;
+
+    /// The application, newly started: knows what lies in the folder and nothing else.
+    [[nodiscard]] std::shared_ptr<Site> open();
+    /// Plans and runs, by an application that was started for it. Nothing = it waits for ever.
+    [[nodiscard]] std::optional<Result<StageOutcome>> run(
+        Plan::Purpose purpose, std::stop_token stop = {});
+    /// What would be done now.
+    [[nodiscard]] std::optional<Result<PlannedWorld>> plan(Plan::Purpose purpose);
+
+    /// Everything that the application keeps on its computer, by path; locks left out.
+    using Files = QMap<QString, QByteArray>;
+    [[nodiscard]] Files files() const;
+    void restore(const Files &files);
+
+    /// What the world has come to, a line each, without what differs from life to life.
+    [[nodiscard]] virtual QStringList state() = 0;
+
+protected:
+    /// Gives the site its providers, whose calls pass where those of the wire do.
+    virtual void connect(const std::shared_ptr<Site> &site, GuestWire &wire) = 0;
+    [[nodiscard]] QString pathOf(const QString &name) const { return m_folder.filePath(name); }
+
+private:
+    std::shared_ptr<MemoryKeyStore> m_keys = std::make_shared<MemoryKeyStore>();
+};
+
+} // namespace castello::test
