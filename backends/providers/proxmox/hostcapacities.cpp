@@ -38,9 +38,11 @@ QMap<HostRef, HostCapacity> capacitiesOf(const ProxmoxCluster &cluster)
     const QList<HostRef> drawn = cluster.castle.hosts();
     for (const ProxmoxHost &found : inventory.hosts) {
         const HostRef host {cluster.key, found.name};
-        HostCapacity capacity {.cores = found.cores, .memory = found.memory};
+        HostCapacity capacity;
         capacity.isOnline = found.isOnline;
         if (drawn.contains(host)) { // what goes on elsewhere is no news
+            capacity.cores = found.cores;
+            capacity.memory = found.memory;
             addUse(capacity, host, inventory.vms);
             addDisk(capacity, cluster.settings.diskStorage, inventory.storages.value(found.name));
         }
