@@ -9,7 +9,6 @@
 #include <QJsonObject>
 
 #include <algorithm>
-#include <array>
 #include <limits>
 #include <utility>
 
@@ -22,11 +21,12 @@ namespace {
 
 StepState stateNamed(const QString &name)
 {
-    constexpr std::array kNames {std::pair("succeeded"_L1, StepState::Succeeded),
-        std::pair("failed"_L1, StepState::Failed),
-        std::pair("cancelled"_L1, StepState::Cancelled)};
-    const auto it = std::ranges::find(kNames, name, [](const auto &entry) { return entry.first; });
-    return it == kNames.end() ? StepState::Running : it->second;
+    for (const StepState state : {StepState::Succeeded, StepState::Failed, StepState::Cancelled}) {
+        if (name == nameOf(state)) {
+            return state;
+        }
+    }
+    return StepState::Running;
 }
 
 /// Reads the lines of one file, in which one run may follow the other.

@@ -25,12 +25,13 @@ bool isFree(const Castle &castle, const VmidRange &range, const QString &exceptG
     });
 }
 
-} // namespace
-
+/// How many VMIDs a new group gets, so that it has room to grow.
 int usualVmidCount(MachineRole role)
 {
     return role == MachineRole::ControlPlane ? 20 : 80;
 }
+
+} // namespace
 
 VmidRange freeVmids(const Castle &castle, int count)
 {

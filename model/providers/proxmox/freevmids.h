@@ -6,8 +6,6 @@
 
 namespace castello {
 
-/// How many VMIDs a new group gets, so that it has room to grow.
-[[nodiscard]] int usualVmidCount(MachineRole role);
 /// A range that no group has.
 [[nodiscard]] VmidRange freeVmids(const Castle &castle, int count);
 /// A group's range for `needed` machines: longer at its end where that is free, another one
