@@ -11,11 +11,15 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 set(QT_QML_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/qml)
 
 include(CheckLinkerFlag)
+include(GNUInstallDirs)
 
+option(BUILD_TESTING "Build the tests" ON)
+option(CASTELLO_UNITY "Compile the sources of each folder as one unit" ON)
+option(CASTELLO_WERROR "Stop at the first warning" OFF)
 option(CASTELLO_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 
-find_package(Qt6 6.8 REQUIRED COMPONENTS Core Concurrent Gui Widgets Qml Quick QuickWidgets QuickTest
-    Network Grpc Protobuf ProtobufWellKnownTypes Test LinguistTools)
+find_package(Qt6 6.8 REQUIRED COMPONENTS Core Concurrent Gui Widgets Qml Quick QuickWidgets
+    Network Grpc Protobuf ProtobufWellKnownTypes LinguistTools)
 find_package(KF6SyntaxHighlighting 6.0 REQUIRED)
 find_package(QCoro6 REQUIRED COMPONENTS Core Network)
 find_package(Qt6Keychain REQUIRED)
@@ -60,9 +64,11 @@ enable_testing()
 # What every target of ours is compiled with; linked privately.
 add_library(castello_settings INTERFACE)
 target_compile_options(castello_settings INTERFACE
-    -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough -Werror
+    -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough
+    $<$<BOOL:${CASTELLO_WERROR}>:-Werror>
     -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=
-    $<$<CXX_COMPILER_ID:GNU>:-fcoroutines -fpch-preprocess>)
+    # In a unity build GCC takes each source for a header, and warns of the types that are its own.
+    $<$<CXX_COMPILER_ID:GNU>:-fcoroutines -fpch-preprocess -Wno-subobject-linkage>)
 target_compile_definitions(castello_settings INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_URL_CAST_FROM_STRING
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_UP_TO=0x060800
@@ -75,6 +81,28 @@ function(castello_add_library name)
     target_link_libraries(${name} PRIVATE castello_settings)
     set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
     castello_use_precompiled(${name})
+    if(CASTELLO_UNITY)
+        cmake_language(EVAL CODE "cmake_language(DEFER CALL castello_unite_folders ${name})")
+    endif()
+endfunction()
+
+# Each unit instantiates the same templates anew, so a folder is one unit: docs/decisions/0016-a-folder-is-one-unit.md.
+function(castello_unite_folders name)
+    set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+    get_target_property(sources ${name} SOURCES)
+    list(FILTER sources INCLUDE REGEX "\\.cpp$")
+    foreach(source IN LISTS sources)
+        cmake_path(ABSOLUTE_PATH source)
+        cmake_path(IS_PREFIX CMAKE_BINARY_DIR ${source} is_generated)
+        if(source MATCHES "_qml\\.cpp$")
+            set_source_files_properties(${source} PROPERTIES UNITY_GROUP compiled_qml SKIP_UNITY_BUILD_INCLUSION OFF)
+        elseif(NOT is_generated)
+            cmake_path(GET source PARENT_PATH folder)
+            cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
+            string(MAKE_C_IDENTIFIER ${folder} group)
+            set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+        endif()
+    endforeach()
 endfunction()
 
 # Two thirds of the time of compiling a file went into the same headers of Qt and the standard library. They are
@@ -85,13 +113,18 @@ function(castello_use_precompiled name)
     else()
         target_precompile_headers(${name} REUSE_FROM castello_model)
     endif()
+    # Mostly empty; reading the precompiled headers would cost each a second.
+    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp
+        PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 endfunction()
 
 add_subdirectory(model)
 add_subdirectory(backends)
 add_subdirectory(qml)
 add_subdirectory(app)
-add_subdirectory(tests)
+if(BUILD_TESTING)
+    add_subdirectory(tests)
+endif()
 
 # English is a translation too: its plural forms. Refreshed by hand, checked by ./dev check.
 qt_add_translations(castello_app

@@ -19,6 +19,7 @@ function(castello_many_cases name)
     endif()
 endfunction()
 
+find_package(Qt6 REQUIRED COMPONENTS Test QuickTest)
 # Qt's test library defines the folders' names for each test, and a second clone would find none in the compiler cache.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 find_package(rapidcheck REQUIRED) # property tests: tests/support/property.h

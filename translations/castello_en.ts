@@ -142,72 +142,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::Adoption</name>
     <message>
-        <source>it is a container</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it is a template; clone it and adopt the clone</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it belongs to another castle (%1); destroy it there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it is locked (%1); wait until that has ended</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it runs; shut it down first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it is %1 of this castle already</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is VM %2 already; take that one away first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) cannot be adopted: %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle has no machine “%1”; it has %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>none</source>
-        <comment>a disk</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is not surely %2 although it was told so; see “castello status”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it could not be read (%1)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>VMs at %1 cannot be adopted; deploy the machine anew</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no VM %1 in sight; %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -222,106 +157,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::Age</name>
     <message>
-        <source>there is nobody to encrypt to; name at least one age recipient</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>none of the %n age identities opens the file; ask one of its recipients to add you</source>
-        <translation>
-            <numerusform>the only age identity at hand (%n) does not open the file; ask one of its recipients to add you</numerusform>
-            <numerusform>none of the %n age identities opens the file; ask one of its recipients to add you</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the passphrase is empty; give one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the passphrase does not open the file; check it and try again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the age file is damaged or was changed (%1); take an undamaged copy from Git or a backup</source>
         <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this is a private age identity; give the public recipient, which begins with age1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>SSH keys are not supported as recipients; make an age key with age-keygen</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>post-quantum recipients (age1pq1…) are not supported yet; use an X25519 recipient (age1…)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>recipients of the age plugin %1 are not supported; use an X25519 recipient (age1…)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not an age recipient; copy the whole line that begins with age1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use an X25519 identity</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>identities of age plugins are not supported; use an X25519 identity</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>SSH keys are not supported as identities; make an age key with age-keygen</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this is a public age recipient; give the identity, which begins with AGE-SECRET-KEY-1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this is not an age identity; copy the whole line that begins with AGE-SECRET-KEY-1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>line %1 of the age keys</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no age identity in the text; give a line that begins with AGE-SECRET-KEY-1</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::AllFixes</name>
-    <message numerus="yes">
-        <source>Fix %n problem(s)</source>
-        <translation>
-            <numerusform>Fix %n problem</numerusform>
-            <numerusform>Fix %n problems</numerusform>
-        </translation>
     </message>
 </context>
 <context>
     <name>castello::AmountField</name>
     <message>
         <source>Unit</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::BundleFile</name>
-    <message>
-        <source>there is no Talos secrets bundle at %1; deploy makes one, or take it from Git</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the secrets would be encrypted to operators of whom none is you; add your age recipient to secrets.operators of the castle</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -420,212 +263,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::CanvasLayout</name>
-    <message>
-        <source>%1 cannot be read; items are placed anew</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is damaged or of another version; items are placed anew, and saving replaces it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be written; the castle itself was saved</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::CanvasScene</name>
-    <message>
-        <source>%1: this castle asks for %2. What the host has is not known yet; Plan or Refresh looks at it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>capacity of a host: 12 of 24</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1: %2 in all; %3 used by others, %4 by this castle, %5 planned.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%L1 GiB</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%L1 MiB</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cores</source>
-        <comment>capacity of a host</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>memory</source>
-        <comment>capacity of a host</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>disk</source>
-        <comment>capacity of a host</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not placed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Drag these onto a host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Drop control planes or workers here</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no longer in the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln here</source>
-        <comment>machines of a group on this host</comment>
-        <translation>
-            <numerusform>%Ln here</numerusform>
-            <numerusform>%Ln here</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln core(s) · %1</source>
-        <comment>machine</comment>
-        <translation>
-            <numerusform>%Ln core · %1</numerusform>
-            <numerusform>%Ln cores · %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>gateway %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VIP %1</source>
-        <comment>shared address of the API</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>API %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Ingress</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Traefik · %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Certificates</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt, staging</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln replica(s)</source>
-        <translation>
-            <numerusform>%Ln replica</numerusform>
-            <numerusform>%Ln replicas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln machine(s)</source>
-        <translation>
-            <numerusform>%Ln machine</numerusform>
-            <numerusform>%Ln machines</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Repository</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>workloads</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>infrastructure</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>on host %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>on no host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>connected to %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Control plane</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Worker</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>kind and name of an item</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>inside the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Application</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::CanvasView</name>
     <message>
         <source>Canvas</source>
@@ -666,214 +303,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>Lay out automatically</source>
         <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::CastleDocument</name>
-    <message>
-        <source>“%1” is not a file; name a castle file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no file “%1”; check the name, or make a castle with castello new</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read; check its permissions</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read to its end</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>hint</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is larger than 4 MiB; that is no castle file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not a UTF-8 text; save it in UTF-8</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The text has changed since “%1”; that step cannot be done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” was changed by another program; open it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be written; check the permissions of its folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” was not saved and is as it was; check the space on its disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no text; open a castle file (*.castle.yaml)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no folder “%1”; make it, or save elsewhere</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::CastleReader</name>
-    <message>
-        <source>“%1” is not a UUID; castello new makes one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no machine of this group; its machines are %2-1, %2-2 and so on</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This castle was written for a newer Castello (%1); update Castello</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not a version of castle documents; write castello/v1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This document is a “%1”, not a Castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Known here: %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is empty; write a value or remove the line</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>true or false</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a whole number</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” must be from %2 to %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not known for “%2”; write one of: %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The key “%1” is not known here</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The key “%1” is not known here: did you mean %2?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The key “%1” is missing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” lacks the key “%2”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” has no value; write %2 or remove the line</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” must be %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a mapping, that is keys with values</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a list, for example [a, b]</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a text</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” must be a text; YAML takes %2 for something else, so put it in quotes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>one value</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This patch is no YAML: line %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A patch is a part of a Talos machine config, for example {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” can have only one of vip, address, dns and loadBalancer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not a host; write provider and host, for example home/%2</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::CastleSchema</name>
-    <message>
-        <source>The castle&apos;s schema cannot be read; install Castello again</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Certificates</name>
-    <message>
-        <source>Let&apos;s Encrypt gives %1 no more certificates for now: it had too many of late. For tries set components.certManager.issuer to staging; else it is asked again after the time that it names</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the certificate of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no certificate yet, and gets it when the name leads to the ingress, on port 80 as well</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no certificate yet: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no certificate yet, and gets it when the entry in your DNS is seen, which can take some minutes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1085,13 +514,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::DeployedSnapshot</name>
-    <message>
-        <source>%1 cannot be written; the next preview has nothing to compare with</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::Diagnosis</name>
     <message>
         <source>The host&apos;s processor does not offer virtualisation.</source>
@@ -1262,45 +684,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::DocumentEdit</name>
-    <message>
-        <source>Line %1, column %2: %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The new value must be YAML on one line, for example 4 or [a, b]</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the new value</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be changed without touching something else; edit the text by hand</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is a “%1” already; choose another name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no “%1” in the text</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Rename %1 to %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::DocumentSession</name>
     <message>
         <source>castle</source>
@@ -1385,89 +768,9 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::Duration</name>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 here, %2 on real hardware</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::EncryptedFile</name>
-    <message>
-        <source>the file %1 cannot be read; check who owns it and its permissions</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the file %1 cannot be written; check who owns its folder and the permissions</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the file %1 could not be written whole and was left as it was; make room on the disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the folder %1 cannot be made; check the permissions of the one above</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::Engine</name>
     <message>
         <source>a VM that the token may not see</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 in the pool %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of this castle; change the address, or remove that VM</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>machines of this castle exist and its secrets %1 are not here; restore the file from Git: without it nobody can talk to them, and new secrets would make a second cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a finding and its remedy</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the provider is not ready for this castle; nothing was done:
-%1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is protected; set metadata.protected to false first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the run ended well, yet the world is not as the castle says; see the plan above and deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the run ended well, yet something of the castle is there again; see the plan above and destroy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1475,36 +778,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>If another cluster uses the same storage, or the host was set up anew, disks with this VMID may be somebody else&apos;s. Remove them by hand only if no cluster on that storage has a VM with this VMID and nobody needs what is on them.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the machines are gone, but what is listed above is still there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1; wait until that run is over. If that computer is gone, its word counts until %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has been changing this castle since %2</source>
-        <comment>person and computer, time</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>an interrupted run was to make VM %1 on %2, and there is one that the token may not see. If it is locked it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is on its way to another host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1516,179 +790,9 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::EngineJobs</name>
-    <message>
-        <source>the lab does not run, and its secrets are gone with it: deploy to it first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>was done meanwhile</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::EnvironmentKeyStore</name>
     <message>
-        <source>secrets of the environment cannot be changed from here; set %1 where Castello is started</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the environment</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>set the environment variable %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdBackups</name>
-    <message>
-        <source>etcd cannot be backed up into the folder %1; check who owns it, its permissions and whether its disk is full or mounted read-only</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdFile</name>
-    <message>
-        <source>the snapshot %1 cannot be read</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 holds no whole snapshot of etcd; name another one</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdKeeping</name>
-    <message>
-        <source>there are no secrets at %1; the first deploy makes them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not a healthy voter of etcd</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no control plane could give a snapshot of etcd; “castello status” shows how they are. If more than half of them are lost for good, “castello recover” is for that</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdSteps</name>
-    <message>
-        <source>etcd had been bootstrapped</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>time to be synced and the container runtime to be healthy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd begins on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd to have %1 as a voting member</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is one of %1 etcd members</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to leave etcd</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>has left etcd; %1 members remain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no other control plane answers; nothing was removed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to say whether it has etcd data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd to be well on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd to come from %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd is kept in %1, %2</source>
-        <comment>file, size</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a majority of etcd&apos;s members; %1 has its data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has data of an etcd that the others are no members of: it was away while that was recovered. Take it out of the castle (absent: true) and deploy, then put it back and deploy again: it is made anew</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::FieldChange</name>
-    <message>
-        <source>yes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” does not fit here. %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>That looks like a secret; secrets never stand in a castle file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The text cannot be read now; correct it in the text view first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This must not be empty</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set %1 of %2 to %3</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Reset %1 of %2</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” does not fit here. Write it like %2.</source>
-        <comment>value, examples</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write names with their values: name=value, name=value</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1968,29 +1072,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::FileWriter</name>
-    <message>
-        <source>the folder %1 cannot be made; check its permissions and the free space</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be written; check its permissions and the free space</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not YAML: a mistake of Castello</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Files</name>
-    <message>
-        <source>Give the castle an identity</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::FindBar</name>
     <message>
         <source>Find</source>
@@ -2137,230 +1218,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::FluxComparison</name>
-    <message>
-        <source>nothing</source>
-        <comment>a value that is not there</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>something else</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is %2, in Git %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is refused: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is no longer in Git</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not compared: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not as in Git</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it does not read the workloads repository</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it uses %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxControl</name>
-    <message>
-        <source>Flux brings about nothing on this cluster; deploy the castle first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux has no part “%1”; there are: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no cluster yet: the first deploy makes it</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxKeys</name>
-    <message>
-        <source>this computer does not know the server of %1, and Flux must be told whom to trust; connect to it once with ssh, compare the fingerprint, and try again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2; take that file from Git, or make a new identity with “castello identity cluster”</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxState</name>
-    <message>
-        <source>line %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the workloads repository could not be read: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux could not be looked at: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>rests: somebody told Flux to leave it as it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxSteps</name>
-    <message>
-        <source>this deploy key to be registered at the repository&apos;s server, to read only: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux to read the repository</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux to read the repository: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux cannot open an encrypted file of the workloads repository: it was encrypted for other keys than the cluster&apos;s. Encrypt it for secrets.cluster as well, push it, and deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to be read</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has everything</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to take the changes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s) changed in %1</source>
-        <translation>
-            <numerusform>%n file changed in %1</numerusform>
-            <numerusform>%n files changed in %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Flux&apos;s own objects</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the API to take %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to run</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>reads %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux to begin with it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is not in Git: somebody took it out</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux was told to leave the repository unread; “castello flux resume” lets it read again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this deploy key to be registered at the repository&apos;s server, to read and to write: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 needs %2, which Flux was told to leave as it is; “castello flux resume” lets it go on</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>reads %1; has %n certificate(s) of the last cluster</source>
-        <translation>
-            <numerusform>reads %1; has %n certificate of the last cluster</numerusform>
-            <numerusform>reads %1; has %n certificates of the last cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Flux to let go of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the workloads repository still asks for Longhorn, in lines that somebody changed: take %1 out there, and deploy again. Nothing was removed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Longhorn to be uninstalled: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Longhorn to be uninstalled</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is uninstalled</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Generate</name>
-    <message>
-        <source>%1 has no secrets yet: the first deploy makes them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no cluster yet: the first deploy makes it</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::Gestures</name>
     <message>
         <source>A host stands by itself; drop it on the background</source>
@@ -2411,13 +1268,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>Duplicate %1</source>
         <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>“%1” has no room for %n more machine(s); make it larger, or take addresses from something else</source>
-        <translation>
-            <numerusform>“%1” has no room for %n more machine; make it larger, or take addresses from something else</numerusform>
-            <numerusform>“%1” has no room for %n more machines; make it larger, or take addresses from something else</numerusform>
-        </translation>
     </message>
     <message>
         <source>It is there already; there can be one</source>
@@ -2545,75 +1395,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::Git</name>
     <message>
-        <source>the copy of the repository in %1 cannot be used; delete that folder, and see that there is room on the disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not let us in; load a key that may into the ssh-agent (ssh-add), or register yours there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this computer does not know the server of %1; connect to it once with ssh, compare the fingerprint, and try again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>somebody changed %1 meanwhile; try again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no repository %1, or we may not see it; make an empty one there, or correct gitops in the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not take the change; see what protects the branch %2 there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be reached; check the address and this computer&apos;s network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 holds secrets and must be encrypted before it goes into Git</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this computer does not trust the certificate of %1; if it is your server&apos;s own, add its authority to those of the system</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the repository in %1 cannot be used; see what “git status” says there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not on the branch “%2”, where the castle&apos;s files are to be kept; check that branch out, or correct gitops.infrastructure.branch</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has files already, and %2 is no clone of it; clone it, and move the castle&apos;s files into the clone</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not let us in; keep a token that may with “castello secret set NAME”, and name it in the castle as the repository&apos;s credentials</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle lies in the repository %1, which is no clone of %2; correct gitops.infrastructure.remote, or move the castle&apos;s files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Git is told to ignore %1, without which nobody else can reach the castle; take it out of .gitignore, or gitops.infrastructure out of the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2734,67 +1516,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::Http</name>
     <message>
-        <source>A line break or control character stands in a request or its credentials; enter them again without it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no address that can be used; write it as https://HOST or https://HOST:PORT.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The request to %1 was cancelled.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 could not be reached within %n second(s); check the address and that the server runs.</source>
-        <translation>
-            <numerusform>%1 could not be reached within %n second; check the address and that the server runs.</numerusform>
-            <numerusform>%1 could not be reached within %n seconds; check the address and that the server runs.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 took the request, but its answer was lost; whether it was done has to be looked up.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>no answer within %n second(s)</source>
-        <translation>
-            <numerusform>no answer within %n second</numerusform>
-            <numerusform>no answer within %n seconds</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 did not answer within %n second(s).</source>
-        <translation>
-            <numerusform>%1 did not answer within %n second.</numerusform>
-            <numerusform>%1 did not answer within %n seconds.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 broke the connection off before it had answered.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be read.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be written.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be written; is the disk full?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 did not take the whole of %2; it may lack room, or we the right to put a file there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 sends us in a circle; try again later.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2827,104 +1548,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>There is no age identity in %1 yet: connecting to %2 makes one.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::ImageFactory</name>
-    <message>
-        <source>The image factory %1 refuses the schematic; check the system extensions and kernel arguments.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The image factory %1 did not register the schematic; try again later.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The image factory %1 makes another image of the schematic than was planned; use a factory without a login.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The image factory %1 knows no such image; check the Talos version.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The image factory %1 cannot make the image now; try again later.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The image factory %1 does not say which versions it has; try again later.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The image factory %1 does not hand out the image; try again later.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::ImageSteps</name>
-    <message>
-        <source>the Image Factory to know the schematic</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Image Factory to build the image</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>lies on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to download the image</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the download ended well and the image is not on %1; look at the task in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this computer to download the image: %1 %</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this computer to download the image for another host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the folder %1 cannot be made</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a task on %1 that brings an image</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what became of the image; an answer was lost</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image to be sent to %1: %2 %</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>another way: %1 cannot reach the Image Factory</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image is still being copied to %1; deploy again when it is there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image to be copied to %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>half of the image lies on %1, left by a copy that was broken off; remove %2 there and deploy again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3173,257 +1796,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::Importing</name>
-    <message>
-        <source>Choose at least one host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Name the resource pool for the machines</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Choose a storage for the disks and one for the images</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be a provider&apos;s name; take letters, digits and hyphens</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %n host(s) of %1</source>
-        <translation>
-            <numerusform>Import %n host of %1</numerusform>
-            <numerusform>Import %n hosts of %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>castello::Infrastructure</name>
-    <message>
-        <source>the castle&apos;s files cannot be kept in Git: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n commit(s) of yours</source>
-        <translation>
-            <numerusform>%n commit of yours</numerusform>
-            <numerusform>%n commits of yours</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 gets: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::InspectorFacts</name>
-    <message>
-        <source>does not answer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>waits for its config</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 · ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 · not ready yet</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 · running</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 · switched off</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Control plane</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Worker</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Address, %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>MAC, %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Identity</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Machines</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n drawn here</source>
-        <comment>machines</comment>
-        <translation>
-            <numerusform>%n drawn here</numerusform>
-            <numerusform>%n drawn here</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 in use</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cores</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Memory</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1, from before it was renamed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>none yet; “Save as” gives one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1, since %2</source>
-        <comment>what a provider is at, and a time</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not as drawn</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Patched by the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Patched by the group</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Patched by itself</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux says</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Provider now</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>none yet</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>none yet; %1 %2 if that is free</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::InspectorForm</name>
-    <message>
-        <source>Name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>a field and the network or disk that it is of</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>group %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Provider %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Machines are called after it: NAME-1, NAME-2. A new name keeps the machines and their addresses; their host names change.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What groups and providers call this network.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What groups call this provider: NAME/HOST.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n items</source>
-        <translation>
-            <numerusform>%n items</numerusform>
-            <numerusform>%n items</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Selection</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What is changed here is changed in all of them.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Items of different kinds have no fields in common.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Its namespace on the cluster too. Under a new name it is another application, which does not see what the old one stored.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 that machines live on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The host’s name in %1. Another name means another host: machines that were made on the old one move.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::InspectorPanel</name>
     <message>
         <source>D&amp;uplicate</source>
@@ -3484,33 +1856,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>the journal in %1 cannot be written, so nothing more is started; make room there, or make the folder writable, and run again</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>the folder %1 cannot be made; make its parent writable</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>nothing can be written in %1; make room there, or make the folder writable, and run again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>another run of this castle is in progress since %1 (process %2); wait for it, or end it</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::KeptLogins</name>
-    <message>
-        <source>%1 has no entry “%2”; %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>castello::KeyStore</name>
@@ -3523,28 +1868,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::KeyStores</name>
     <message>
         <source>“%1” is no key store; there are keychain, environment and file:PATH</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::KeychainKeyStore</name>
-    <message>
-        <source>the system keychain refused; unlock it and allow Castello to use it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>the system keychain did not answer within %n minute(s); unlock it and try again</source>
-        <translation>
-            <numerusform>the system keychain did not answer within %n minute; unlock it and try again</numerusform>
-            <numerusform>the system keychain did not answer within %n minutes; unlock it and try again</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the system keychain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys file:PATH</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3568,131 +1891,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Only you can read it. Try it: kubectl --kubeconfig %1 get nodes</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Kubernetes</name>
-    <message>
-        <source>The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again from a control plane.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>line %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 is not ready yet; wait and try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pod(s) still run on %1; see what holds them, then try again.</source>
-        <translation>
-            <numerusform>%n pod still runs on %1; see what holds it, then try again.</numerusform>
-            <numerusform>%n pods still run on %1; see what holds them, then try again.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 does not have this object.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 cannot do this now; wait and try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 does not accept this request.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 is not ready to answer; wait and try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 did not say whether it was done; look before repeating it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 failed; its own words follow.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API gave an answer that is no JSON; check that the endpoint is a Kubernetes API.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 knows no objects of the kind %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::KubernetesSteps</name>
-    <message>
-        <source>a control plane to hand out the kubeconfig</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>kept encrypted in %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Kubernetes API to be ready at %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>answers at %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Kubernetes node to be Ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is Ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is no Kubernetes node any more</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 pods to leave</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to be allowed to leave: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is empty</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Kubernetes node to be deleted</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Kubernetes API to answer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the machine to say how it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>stays cordoned, as somebody left it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>takes pods</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>takes pods again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3736,14 +1934,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>The lab cannot open its control socket %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Legend</name>
-    <message>
-        <source>%1 %2</source>
-        <comment>how many machines are in a state: 3 running</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3801,64 +1991,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>different</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::LiveState</name>
-    <message>
-        <source>drawn</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>to be created</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>to be changed</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>to be destroyed</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>being worked on</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not ready</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>running</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>drifted</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <comment>state of a machine</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>gone</source>
-        <comment>state of a machine</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3934,46 +2066,9 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::Longhorn</name>
-    <message>
-        <source>no volume</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::MacAddress</name>
     <message>
         <source>“%1” is not the hardware address of a network card; write six pairs of hexadecimal digits, for example BC:24:11:00:01:55</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::MachineIdentity</name>
-    <message>
-        <source>another machine answers at %1: its SMBIOS UUID is %2, not %3. Free the address, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no network card with the planned address %2; destroy and deploy it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no disk of %2 as planned; destroy and deploy it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::MachineReadiness</name>
-    <message>
-        <source>all services of the machine to run</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the iSCSI service to run</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the volume %1 to be ready</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4127,46 +2222,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::Menus</name>
-    <message>
-        <source>&amp;File</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open r&amp;ecent</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <comment>menu</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Go to</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Theme</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::MessageBar</name>
     <message>
         <source>Put this message away</source>
@@ -4254,105 +2309,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::OpenSite</name>
     <message>
-        <source>%1 has no id, so its machines could not be told from other castles&apos;. “castello new FILE --from THIS” writes a copy with an id; or rehearse this one with --provider lab</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is an example; write the address of your repository into the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the lab does not play %1, so this castle cannot be rehearsed</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Outline</name>
-    <message>
-        <source>%1 ×%2</source>
-        <comment>a group and how many machines it has</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VIP</source>
-        <comment>shared address of the control planes</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n replica(s)</source>
-        <translation>
-            <numerusform>%n replica</numerusform>
-            <numerusform>%n replicas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>production</source>
-        <comment>issuer of certificates</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>staging</source>
-        <comment>issuer of certificates</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>has errors</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>has warnings</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>has hints</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Castle %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Provider %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Host %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Group %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Control plane %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Worker %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Network %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Repository %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Application %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4387,144 +2344,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::OutlineView</name>
     <message>
         <source>Outline of the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Ownership</name>
-    <message>
-        <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it was made a template</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a deploy cloned it and was interrupted, and the journal that knows it is not on this computer; deploy there again, or delete it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a deploy cloned it and was interrupted, and since then it was used or copied; delete the copy, or all of them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it could not be read (%1)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Palette</name>
-    <message>
-        <source>Host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Control planes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Three machines that run Kubernetes itself; the cluster bears the loss of one.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Workers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Machines that run your applications. Change how many they are at any time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Longhorn</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Storage that keeps copies of every volume on several machines.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>MetalLB: gives services addresses of your network.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Ingress</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Traefik: leads web addresses to applications.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Certificates</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cert-manager: gets certificates from Let&apos;s Encrypt and renews them.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keeps the cluster as your Git repository says.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Repository</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A Git repository: for the castle&apos;s own files, and for what Flux reads.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Application</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Something of your own from an image: a blog, a shop.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 that machines live on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Addresses for machines, and how they reach the outside.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4586,32 +2405,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
 </context>
 <context>
-    <name>castello::PartFile</name>
-    <message>
-        <source>%1 is being written by somebody else; wait until that is over</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>nothing can be written into the folder %1; check who owns it, its permissions and whether its disk is mounted read-only</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::PassphraseKeyStore</name>
-    <message>
-        <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the passphrase file %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::PassphrasePrompt</name>
     <message>
         <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
@@ -4619,33 +2412,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>no passphrase was given</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::PatchFile</name>
-    <message>
-        <source>There is no patch “%1” beside the castle that could be read</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is larger than 1 MiB; that is no patch</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no YAML: line %2: %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no part of a Talos machine config</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Save the castle first: “%1” is looked for beside it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Line %1 of “%2” seems to hold a secret in clear; take it out</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4773,31 +2539,6 @@ Drag it onto the canvas, or press Enter.</source>
 <context>
     <name>castello::PlanRows</name>
     <message>
-        <source>create</source>
-        <comment>action of a plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>change</source>
-        <comment>action of a plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>replace</source>
-        <comment>action of a plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>destroy</source>
-        <comment>action of a plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no change</source>
-        <comment>action of a plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>host</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4822,10 +2563,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>data disk %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>on</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4839,64 +2576,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>no</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>was %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 on %2, %3 cores, %4</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 · %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>why</source>
-        <comment>reason of a change in the plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>lost for good</source>
-        <comment>data in the plan</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>secrets of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>made once, kept encrypted beside the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos image</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>on %1; shared, so it stays after a destroy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kubernetes cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>bootstrapped once, on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n machine(s)</source>
-        <translation>
-            <numerusform>%n machine</numerusform>
-            <numerusform>%n machines</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>note</source>
-        <comment>line of a plan</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4923,51 +2602,6 @@ Drag it onto the canvas, or press Enter.</source>
         <source>new</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>new</source>
-        <comment>file of a repository</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <comment>file of a repository</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <comment>file of a repository</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>workloads repository</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s) in Git</source>
-        <translation>
-            <numerusform>%n file in Git</numerusform>
-            <numerusform>%n files in Git</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>runs on the cluster and makes of it what Git says</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is read first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>workloads</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n part(s) that Flux brings about</source>
-        <translation>
-            <numerusform>%n part that Flux brings about</numerusform>
-            <numerusform>%n parts that Flux brings about</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>castello::PlanRunner</name>
@@ -4986,62 +2620,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the castle has no control plane; ask for at least one, or destroy the castle to take everything away</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 may be %2, but is not surely ours, so that neither is touched; settle what the note says about it, or remove it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle does not ask for it any more</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the VMs of this castle carry the name “%1”, but its file says “%2”; write the old name again, or give the castle an id of its own</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is left alone: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is locked by its host (%2); what is to be done to it fails until that ends</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is not ours and stays</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is on %2, the castle says %3; it stays where it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VMID %1 is taken, so %2 gets %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not answer, so it goes without being drained</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd does not answer, so that control plane %1 cannot leave it; start the control planes first, or destroy the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>without control plane %1 only %2 of %3 etcd members would answer, which is no majority; bring the other control planes up first, or destroy the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>everything on disk %1 (%2)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kubernetes node %1 has no machine any more and is deleted</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>every VMID from %1 to %2 is taken, so there is none for %3; make “vmids” of group “%4” larger</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5050,142 +2628,11 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 have to be made anew one after the other, and the Kubernetes API does not answer; bring the cluster up first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is to have the address %2, where %3 still is; deploy the new addresses first, then the new machine</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 would take over each other&apos;s addresses; give them free ones first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Kubernetes API is away while %1 restarts; only with three control planes or more does it stay</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>etcd knows its members by their addresses</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a machine that was made under another name of its group is called %1 already; rename the group that is to have the new one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has the disk %2 (%3), which the castle does not ask for; it stays</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>machines of %1 keep the names that they were made with: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 would have to be made anew, and etcd does not answer, so that nobody knows what it holds; bring the control planes up first, or destroy the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>these machines run another Talos than %1, and go on with it: %2. “%3” upgrades the first of them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>disks never shrink, so that these stay larger than the castle says: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is protected: this plan is refused until metadata.protected is false</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is the last member of etcd: without it the cluster is lost. Keep it, deploy so that others join it, and take it away then</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is protected, and without components.longhorn every volume that Longhorn keeps would be lost; put it back, or set metadata.protected to false</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator(s). Whoever left still knows them, from Git&apos;s history as well</source>
-        <translation>
-            <numerusform>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator. Whoever left still knows them, from Git&apos;s history as well</numerusform>
-            <numerusform>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operators. Whoever left still knows them, from Git&apos;s history as well</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>is restarted</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 lives with disks that are encrypted in another way, or not at all, than cluster.diskEncryption says, and could not read them after its next start; write the old value again, or destroy the castle and deploy it anew</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the cluster lives with another pod network, or with other addresses of pods and services, than the castle says (cluster.cni, cluster.dualStack and the subnets there), and cannot change them; write the old ones again, or destroy the castle and deploy it anew</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>from their next start on, the machines ask %1 for the keys of their disks; it must know those that they have</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no machine any more and is taken out of etcd, where it would count as a member that is down</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the control planes&apos; configs change so that what installs Cilium there never removes one that has run. That restarts nothing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>machines that are to hold data get the label %1, and on others Longhorn makes no disks any more. Those that it has stay in use, and nothing restarts</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle has no Longhorn any more: it is uninstalled, and what it keeps is lost: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a volume that has all of them there is lost. Take fewer away at a time, and wait until Longhorn has copied</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5196,393 +2643,11 @@ Drag it onto the canvas, or press Enter.</source>
         <source>%1 to create, %2 to change, %3 to destroy</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>castello::Preflight</name>
     <message>
-        <source>make it with “pveum pool add %1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no host %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it has: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the host %1 is not online</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>switch it on, or place its machines elsewhere</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the host %1 has no storage %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the storage %1 is not active on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“pvesm status” on that host says why</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the storage %1 does not take “%2”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>allow it with “pvesm set %1 --content %2”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the disks on %1 may grow to %2, and %3 has %4 left</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>thin storage takes them until it is full; make room, or smaller disks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the control planes together</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the load balancers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>something answers at %1, port %2, the address meant for %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>something refuses connections at %1, the address meant for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>take it away from there, or choose other addresses</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>if that is not a firewall, take the address away from there, or choose other addresses</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the disks on %1 take %2, and %3 has %4 left</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this storage gives every disk its whole size at once; make room, or smaller disks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>the host %1 has %n core(s), fewer than %2 shall have</source>
-        <translation>
-            <numerusform>the host %1 has %n core, fewer than %2 shall have</numerusform>
-            <numerusform>the host %1 has %n cores, fewer than %2 shall have</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Proxmox does not start such a VM; give it fewer cores, or another host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the processor of %1 lacks %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos needs x86-64-v2; place the machines on a host with a newer processor, or, when this host is a VM itself, give it the CPU type “host”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the machines on %1 take %2 of memory; it has %3, of which %4 are free</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>stop other VMs there, give the machines less memory, or place some on another host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>the clock of %1 is %n second(s) ahead of this computer&apos;s</source>
-        <translation>
-            <numerusform>the clock of %1 is %n second ahead of this computer&apos;s</numerusform>
-            <numerusform>the clock of %1 is %n seconds ahead of this computer&apos;s</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>the clock of %1 is %n second(s) behind this computer&apos;s</source>
-        <translation>
-            <numerusform>the clock of %1 is %n second behind this computer&apos;s</numerusform>
-            <numerusform>the clock of %1 is %n seconds behind this computer&apos;s</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>certificates would not be valid yet, or not any more; have both follow the same time: “timedatectl set-ntp true”, here, and “chronyc tracking” there says how far off it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no pool %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the host %1 could not be asked: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“pvecm status” on a host says whether they reach each other</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the host %1 has no bridge %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make it on the host under System, Network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make it on the host under System, Network, or use one that it has: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Image Factory could not be asked for Talos %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image is ordered from this computer: it must reach the factory</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Image Factory does not build Talos %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>choose a version that it has, up to %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>try again later</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a token with privilege separation has only what is given to it and to its user; as the administrator run on a host: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>as the administrator run on a host: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) on %3 is no template</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“qm template %1” on that host makes it one, for good; it must be off</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the template %1 is on %2, and %3 has none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a clone comes to be where its template is: make a template on %1, too, and write the name that both have; or place the machines on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no template %2 that the token may see</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the storage %1 of the template %2 cannot hold linked clones (%3)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the template %1 on %2 has no disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the template %1 on %2 has the disks %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it must have one, scsi0, with Talos on it; data disks are made by Castello</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the disk of the template %1 has %2, more than %3 shall have</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>disks do not shrink: ask for %1 or more as systemDisk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the template %1 has cloud-init files of its own (cicustom)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>its clones would not get their addresses; “qm set %1 --delete cicustom” takes them away</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>the template %1 has %n network card(s); only the first one gets an address</source>
-        <translation>
-            <numerusform>the template %1 has %n network card; only the first one gets an address</numerusform>
-            <numerusform>the template %1 has %n network cards; only the first one gets an address</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>remove the others from the template</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n template(s) on %1 are called %2</source>
-        <translation>
-            <numerusform>%n template on %1 is called %2</numerusform>
-            <numerusform>%n templates on %1 are called %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>write the VMID of the right one: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 lacks %3 on %4 of %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no rights at all at %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>on %1 Talos installs itself from its ISO: the storage %2 takes no disk images to import</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>on %1 Talos installs itself from its ISO: Proxmox VE %2 imports no disk images</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>importing is quicker; “pvesm set %1 --content %2” allows it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>importing is quicker; 8.4 and later do it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox VE %1 imports no disk images</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>update it to 8.4 or later, or write image: auto, so that Talos installs itself from its ISO</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no right to let %2 fetch images: this computer fetches them and sends them there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no age identity in %1 that could open the castle&apos;s secrets</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>connecting to the provider in the window makes one, and so does “castello identity new”; one that you have is kept by “castello secret set %1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle names no operator who may read its secrets</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>none of the castle&apos;s operators is you: its secrets could not be opened here again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>add your recipient to secrets.operators: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Make me an operator</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 in the same folder has its secrets in the same file, %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>give each castle a folder of its own, or another secrets.bundle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 keeps the rights that it has. What it lacks itself, its token lacks, too; a token of a user made for Castello, like castello@pve!app, has all that it is given</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>rights of its own there would replace those that %1 has from above; use a token of a user made for Castello, like castello@pve!app</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the host %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make one from a Talos disk image (nocloud) with a cloud-init drive, correct the name, or take the line away, so that Castello fetches an image</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>to show a template to the token, as the administrator run: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Preview</name>
-    <message>
-        <source>The next deploy brings this line</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is encrypted, so it cannot be compared here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “castello generate” writes it, encrypted, to %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No difference: %1 is as shown here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “castello generate” writes it to %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing was deployed from here yet. After a deploy, this shows what has changed since.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No difference: this is what was deployed last.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The castle no longer gives this file.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5654,13 +2719,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>%1 cannot be written: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Problems</name>
-    <message>
-        <source>In the text: “%1”, line %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5767,13 +2825,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
 </context>
 <context>
-    <name>castello::ProviderConnector</name>
-    <message>
-        <source>There is no entry “%1” in %2 yet: enter the token&apos;s secret.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::ProviderDialog</name>
     <message>
         <source>Sto&amp;p</source>
@@ -5837,360 +2888,20 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
 </context>
 <context>
-    <name>castello::ProviderPage</name>
-    <message>
-        <source>Select a machine or a host first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab has no web interface; choose the castle&apos;s own providers as the place</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This machine has no VM yet; a deploy makes it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No browser could be opened here. The address is:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Castello knows no web interface of this provider</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open &amp;in the browser</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::Proxmox</name>
     <message>
-        <source>The VM is locked (%1); wait until that has ended, or have an administrator unlock the VM.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Something else is at work on the VM or the storage; try again when it has ended.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The VM&apos;s configuration was changed meanwhile; look at it and try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What was to be made exists already; look at whose it is.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>It cannot be taken away while it runs, is protected or is in use.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Proxmox server knows no host of that name; correct it in the castle.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What was asked for does not exist on the Proxmox server.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Proxmox cluster has no quorum and changes nothing now; bring enough of its hosts back.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox could not do it: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox refused a value: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The token was refused by %1; check that it is complete (USER@REALM!ID=SECRET), exists and has not expired.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot reach the host that this is about; check that the host is up.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 passed the request on and got no answer; whether it was done has to be looked up.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>task %1 %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not answer as a Proxmox server does; check the address and the port.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The server named a task in a way that is not Proxmox&apos;s.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The template&apos;s storage cannot hold linked clones; write “linkedClone: false”, or move the template&apos;s disk to another storage.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The VM runs already.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The storage has no space left; make room there and run again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The task was broken off, as happens when the host restarts; what it did has to be looked up. Run again to go on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 refused the login; check user name, realm (root@pam, name@pve) and password, and the code if one was asked for.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 did not answer the login; try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The second factor of %1 works in a browser only; make an API token and use that.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 wants the second factor of %2, and nobody is there to ask; use an API token, or start it yourself.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Proxmox credentials are not complete; enter a token as USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as USER@REALM:PASSWORD.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The login to %1 was cancelled.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The login to %1 took too long; try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not take the login of %2 any more; start it again to log in anew.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>This server runs Proxmox VE %1, which knows no rights on bridges, answers other calls in another way and gets no security updates any more; update it to 8.0 or later.</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>The server has been out of reach for minutes, so that nobody knows how the task %1 %2 ended. Once it answers again, run this again: it looks first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The data centre restricts tags, and “%1” is not among those that are allowed; as the administrator add it under Datacenter, Options, User Tag Access, or set that to “free”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The token lacks the right %2 on %1. “castello provider check” prints the commands that give what a deploy needs; by hand, give it to the token, and to its user only if that one is there for Castello alone.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox node</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VMID</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>bridge %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Proxmox server of “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Connect to Proxmox VE…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Connect to Pro&amp;xmox VE…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::ProxmoxTask</name>
-    <message>
-        <source>creates VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>clones VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>starts VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>stops VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>shuts VM %1 down</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>restarts VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>destroys VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>moves VM %1 to another host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>takes a snapshot of VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>grows a disk of VM %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>backs VM %1 up</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>downloads %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::QuickFix</name>
-    <message numerus="yes">
-        <source>Give %n machine(s) that run another address?</source>
-        <translation>
-            <numerusform>Give a machine that runs another address?</numerusform>
-            <numerusform>Give %n machines that run another address?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Change the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The castle would ask for other addresses than these have: %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Kubernetes API would leave %1, where every kubeconfig that was handed out looks for it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing happens to them before you deploy.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give a cluster that runs another address?</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>castello::Recovery</name>
     <message>
-        <source>cancelled</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no control plane has data of etcd, and no snapshot lies in %1; name one with --from</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to come back without its data of etcd</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to take the snapshot</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 did not take the snapshot; run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd to come up on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; run this again, perhaps with another one after --from</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the data of etcd to come from %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle&apos;s secrets %1 are not here; restore the file from Git: without it nobody can talk to its machines</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 cannot be written, so nothing was begun; make room there, or make the folder writable</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what %1 has is kept in %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6218,50 +2929,6 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Rename</name>
-    <message>
-        <source>There is a “%1” already; choose another name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Rename group %1 to %2</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” would come at another place among the networks of a group, and give its machines other hardware addresses; choose a name that keeps the alphabetical order</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Rename network %1 to %2</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Rename provider %1 to %2</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Rename host %1 to %2</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no name; write small letters, digits and dashes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This item has no name of its own</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Rename application %1 to %2</source>
-        <comment>undo</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7016,172 +3683,6 @@ After: %2</source>
     </message>
 </context>
 <context>
-    <name>castello::RunProgress</name>
-    <message>
-        <source>waiting</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>running</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>done</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not begun: a step before it failed</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not begun: the run was ending</source>
-        <comment>state of a step</comment>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::RunReport</name>
-    <message>
-        <source>The drawing and the images stay: Deploy makes it rise again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is deployed: %n machine(s) are as the castle says.</source>
-        <translation>
-            <numerusform>%1 is deployed: %n machine are as the castle says.</numerusform>
-            <numerusform>%1 is deployed: %n machines are as the castle says.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This was a rehearsal: nothing left this computer.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>All steps are done, but the result was not found as planned.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Plan again: the new plan says what is still to do.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Look at the new plan and run it: it says what differs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s) remain.</source>
-        <translation>
-            <numerusform>%n step remain.</numerusform>
-            <numerusform>%n steps remain.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s) are done and stay done.</source>
-        <translation>
-            <numerusform>%n step are done and stay done.</numerusform>
-            <numerusform>%n steps are done and stay done.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>You cancelled the deploy of %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>You cancelled the destruction of %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Resume goes on from here; Destroy takes away what exists.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Resume goes on from here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of them waited for what failed.</source>
-        <translation>
-            <numerusform>%n of them waited for what failed.</numerusform>
-            <numerusform>%n of them waited for what failed.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>See that the provider can be reached again, then Retry: it goes on from here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Mend the cause, then Retry: it goes on from here and repeats nothing.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab ended while the run was on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Retry starts a new lab. It is empty, so that everything is made anew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>You cancelled before anything was done.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing was done.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Plan again when you are ready.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Mend the cause, then plan again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing to destroy: nothing of %1 exists here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing to do: the world is as the castle says.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing was done: the world has changed since this plan was made.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Look at the new plan and start again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Warning: %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Most likely: %1 %2</source>
-        <comment>cause, remedy</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::RunTree</name>
     <message>
         <source>Steps of the run</source>
@@ -7190,56 +3691,6 @@ After: %2</source>
     <message>
         <source>Choose a machine or a step to read what it said</source>
         <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::SecretSteps</name>
-    <message>
-        <source>the operator&apos;s identity from the key store</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the secrets are there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>made and encrypted: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 to take the castle&apos;s files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1; kept at %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1; not kept in Git: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the cluster to tell its certificates</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the certificates of this cluster may not be kept, and the next one has to ask for new ones: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>goes on without</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there are none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n kept</source>
-        <translation>
-            <numerusform>%n kept</numerusform>
-            <numerusform>%n kept</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -7454,17 +3905,6 @@ After: %2</source>
     </message>
 </context>
 <context>
-    <name>castello::SiteSecrets</name>
-    <message>
-        <source>the castle names no operator who may read its secrets. “castello identity new” makes an age identity and prints its recipient; put that into secrets.operators</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no operator&apos;s age identity in %1. “castello identity new” makes one, “castello secret set %2” stores one that you have</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::SnapshotCommand</name>
     <message>
         <source>Back up &amp;etcd</source>
@@ -7499,75 +3939,7 @@ After: %2</source>
 <context>
     <name>castello::Sops</name>
     <message>
-        <source>line %1 of the SOPS file is not YAML, or begins a second document</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the file has no age recipient; add one with sops updatekeys</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>none of your age identities opens the file; give the identity of one of its recipients: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the file was changed after it was encrypted: its MAC does not fit; take it from Git again, or edit it with sops</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>only a mapping without a key “sops” can be encrypted; rename that key</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is nobody to encrypt to; name at least one age recipient</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the file has keys that are not age keys, which would be lost; edit it with sops</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the SOPS file has more than one rule about what is encrypted; keep one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the SOPS file&apos;s key is shared among key groups (key_groups), which is not supported; use one group</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the SOPS file selects by comments (%1), which is not supported; use encrypted_regex</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the file is not encrypted with SOPS: it has no mapping “sops”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a whole number has more than 64 bits; write it as a text in quotes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a number is infinite or none at all; write it as a text in quotes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a value is not text; decrypt the file with sops itself</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it is not a value that SOPS encrypted</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>value at %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>line %1 of the SOPS file has no “=”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no line of an environment file; write it as one value</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7575,21 +3947,6 @@ After: %2</source>
     <name>castello::SopsFile</name>
     <message>
         <source>%1 exists already and is not overwritten: a running cluster may depend on it</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::SourceText</name>
-    <message>
-        <source>The text is not UTF-8 here; save the file in UTF-8</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is a control character here; remove it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is a lone carriage return here; end lines with a line feed</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7746,14 +4103,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Put the ISO on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Clone VM %1 from template %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Take the ISO out of VM %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7817,6 +4166,3048 @@ After: %2</source>
 <context>
     <name>castello::StepAttempts</name>
     <message>
+        <source>a lock of Proxmox that something else holds</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::SwitchField</name>
+    <message>
+        <source>Yes</source>
+        <comment>a setting is on</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::Talos</name>
+    <message>
+        <source>Talos %1 does not understand configs of contract %2; change versions.talos or versions.contract.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no Talos contract “%1”; set versions.contract to one of: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machine sent a kubeconfig archive that cannot be read; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 does not run Kubernetes %2; change versions.kubernetes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machine sent an archive that cannot be read; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::Text</name>
+    <message>
+        <source>the network&apos;s own address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the broadcast address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the gateway</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the DHCP range</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the virtual address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancer in front of the control planes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the range of “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancer&apos;s pool</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” can have only one of vip, address, dns and loadBalancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no machine of this group; its machines are %2-1, %2-2 and so on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This castle was written for a newer Castello (%1); update Castello</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a version of castle documents; write castello/v1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This document is a “%1”, not a Castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Known here: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” has no value; write %2 or remove the line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” must be %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a mapping, that is keys with values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a list, for example [a, b]</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” must be a text; YAML takes %2 for something else, so put it in quotes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>one value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is empty; write a value or remove the line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” must be from %2 to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not known for “%2”; write one of: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key “%1” is not known here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key “%1” is not known here: did you mean %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key “%1” is missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” lacks the key “%2”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a name server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a time server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a server that the machines use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a Git server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the mirror of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the server with the keys of the disks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the registry of “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a UUID; castello new makes one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a host; write provider and host, for example home/%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This patch is no YAML: line %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A patch is a part of a Talos machine config, for example {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n problem(s)</source>
+        <translation>
+            <numerusform>Fix %n problem</numerusform>
+            <numerusform>Fix %n problems</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” is not a file; name a castle file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no file “%1”; check the name, or make a castle with castello new</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be read; check its permissions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be read to its end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>hint</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is larger than 4 MiB; that is no castle file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no text; open a castle file (*.castle.yaml)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a UTF-8 text; save it in UTF-8</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text has changed since “%1”; that step cannot be done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” was changed by another program; open it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no folder “%1”; make it, or save elsewhere</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be written; check the permissions of its folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” was not saved and is as it was; check the space on its disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The new value must be YAML on one line, for example 4 or [a, b]</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the new value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be changed without touching something else; edit the text by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is a “%1” already; choose another name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no “%1” in the text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write names with their values: name=value, name=value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” does not fit here. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” does not fit here. Write it like %2.</source>
+        <comment>value, examples</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That looks like a secret; secrets never stand in a castle file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text cannot be read now; correct it in the text view first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This must not be empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set %1 of %2 to %3</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reset %1 of %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no patch “%1” beside the castle that could be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is larger than 1 MiB; that is no patch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no YAML: line %2: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no part of a Talos machine config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save the castle first: “%1” is looked for beside it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Line %1 of “%2” seems to hold a secret in clear; take it out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text cannot be edited piece by piece; edit it by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is nested too deeply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A key is no text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has no room for %n more machine(s); make it larger, or take addresses from something else</source>
+        <translation>
+            <numerusform>“%1” has no room for %n more machine; make it larger, or take addresses from something else</numerusform>
+            <numerusform>“%1” has no room for %n more machines; make it larger, or take addresses from something else</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rename group %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” would come at another place among the networks of a group, and give its machines other hardware addresses; choose a name that keeps the alphabetical order</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename network %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename application %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename provider %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename host %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no name; write small letters, digits and dashes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This item has no name of its own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would have to be made anew, and etcd does not answer, so that nobody knows what it holds; bring the control planes up first, or destroy the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 have to be made anew one after the other, and the Kubernetes API does not answer; bring the cluster up first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is to have the address %2, where %3 still is; deploy the new addresses first, then the new machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would take over each other&apos;s addresses; give them free ones first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes API is away while %1 restarts; only with three control planes or more does it stay</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd does not answer, so that control plane %1 cannot leave it; start the control planes first, or destroy the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is the last member of etcd: without it the cluster is lost. Keep it, deploy so that others join it, and take it away then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>without control plane %1 only %2 of %3 etcd members would answer, which is no majority; bring the other control planes up first, or destroy the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no machine any more and is taken out of etcd, where it would count as a member that is down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the control planes&apos; configs change so that what installs Cilium there never removes one that has run. That restarts nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machines that are to hold data get the label %1, and on others Longhorn makes no disks any more. Those that it has stay in use, and nothing restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is protected, and without components.longhorn every volume that Longhorn keeps would be lost; put it back, or set metadata.protected to false</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator(s). Whoever left still knows them, from Git&apos;s history as well</source>
+        <translation>
+            <numerusform>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator. Whoever left still knows them, from Git&apos;s history as well</numerusform>
+            <numerusform>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operators. Whoever left still knows them, from Git&apos;s history as well</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the castle has no Longhorn any more: it is uninstalled, and what it keeps is lost: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it could not be read (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a deploy cloned it and was interrupted, and the journal that knows it is not on this computer; deploy there again, or delete it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a deploy cloned it and was interrupted, and since then it was used or copied; delete the copy, or all of them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it was made a template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Put the ISO on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clone VM %1 from template %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle has no control plane; ask for at least one, or destroy the castle to take everything away</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 may be %2, but is not surely ours, so that neither is touched; settle what the note says about it, or remove it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a machine that was made under another name of its group is called %1 already; rename the group that is to have the new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle does not ask for it any more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the VMs of this castle carry the name “%1”, but its file says “%2”; write the old name again, or give the castle an id of its own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is left alone: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is locked by its host (%2); what is to be done to it fails until that ends</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is not ours and stays</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is on %2, the castle says %3; it stays where it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machines of %1 keep the names that they were made with: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is protected: this plan is refused until metadata.protected is false</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a volume that has all of them there is lost. Take fewer away at a time, and wait until Longhorn has copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not answer, so it goes without being drained</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>everything on disk %1 (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes node %1 has no machine any more and is deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster lives with another pod network, or with other addresses of pods and services, than the castle says (cluster.cni, cluster.dualStack and the subnets there), and cannot change them; write the old ones again, or destroy the castle and deploy it anew</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lives with disks that are encrypted in another way, or not at all, than cluster.diskEncryption says, and could not read them after its next start; write the old value again, or destroy the castle and deploy it anew</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>from their next start on, the machines ask %1 for the keys of their disks; it must know those that they have</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these machines run another Talos than %1, and go on with it: %2. “%3” upgrades the first of them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal digits with colons</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is not a certificate; write what stands in /etc/pve/pve-root-ca.pem of the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is used by “%2”, and there is no bridge for it here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose at least one host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name the resource pool for the machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a storage for the disks and one for the images</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be a provider&apos;s name; take letters, digits and hyphens</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %n host(s) of %1</source>
+        <translation>
+            <numerusform>Import %n host of %1</numerusform>
+            <numerusform>Import %n hosts of %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VMID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>bridge %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Proxmox server of “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the disk %2 (%3), which the castle does not ask for; it stays</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>disks never shrink, so that these stay larger than the castle says: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VMID %1 is taken, so %2 gets %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos does not run on a processor like %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the usual type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machines are cloned from a template, so that “%1” has no meaning; remove one of the two</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a template; write its name, or its VMID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VMID %1 is on one host, and there are machines on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a clone comes to be where its template is: make one on each of these hosts, and write the name that all of them have</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a template nothing is cloned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove “linkedClone”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use %1-%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox has VMIDs from %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>This range is too small for %n machine(s)</source>
+        <translation>
+            <numerusform>This range is too small for %n machine</numerusform>
+            <numerusform>This range is too small for %n machines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” has VMID %2 as well; take ranges that do not meet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle&apos;s schema cannot be read; install Castello again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The gateway %1 is no address for a machine in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the address of your router in this network, or correct the network itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The DHCP range is not inside %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the range that your router gives out in this network, or nothing when none does.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 overlaps %2 of “%3”; take another network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is on no network; write a range of addresses for one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no network “%1”; known are: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not inside %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is too small for %n machine(s)</source>
+        <translation>
+            <numerusform>%1 is too small for %n machine</numerusform>
+            <numerusform>%1 is too small for %n machines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in %2 and in %3; an address can have one use only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take other addresses in “%1” or in “%2”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes has no address yet; give it a virtual one (vip)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write it without https:// and without a port.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The virtual address %1 is in none of the networks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An endpoint address must be that of the only control plane; with several, write vip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is on %2, and each has a gateway; leave it to the one on which the machines are to talk to each other</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s endpoint is an address in none of them, or a name, so it does not tell which one that is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pool %1 is in none of the networks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take addresses of a network of the castle that nothing else uses, machines and DHCP included.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not in the load balancer&apos;s pool (components.metallb.pool)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take an address of the pool.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write its registry, name and version: ghcr.io/tazlab/blog:1.4.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” has no version, and may be another image at the next birth</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the version: %1:1.4.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Images cannot be tagged with the branch “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take one of letters, digits, dots and dashes: main.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux cannot write new versions to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write gitops.workloads.remote with ssh://: then the cluster has a key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Until there is an image, an empty web server runs, which answers on port %1 only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the image the version that is to run first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of an application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write up to %1 small letters, digits and dashes, a letter first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is the namespace of something else</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the application another name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing gives the ingress an address, and it waits for one for ever</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write free addresses of a network as components.metallb.pool.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no name on the web</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write a name, without https:// and without a path.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 leads to “%2” already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give each application a name of its own on the web.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing leads people to %1: the castle has no ingress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add components.traefik, and free addresses of a network as components.metallb.pool.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing installs the components: the castle has no Flux</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Applications reach the cluster through Flux, which is not there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be the IPv6 half of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The network itself has IPv4 addresses, and this one is a /64 or larger, for example fd00:1::/64.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The gateway %1 is not in the network&apos;s IPv6 half</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the address that your router has there, or nothing where the router tells it by itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is the gateway, and %2 gets it, too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The IPv6 addresses of machines end like their IPv4 ones: give the group another range, or your router another address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pods are to have IPv6 addresses, and the machines of “%1” have none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write an IPv6 network in networks.%1.ipv6.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give pods IPv4 addresses only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 belongs to %2, and %3 has it, too; an address can have one use only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 belongs to %2, and %3 has it, too; that is right only where this server runs on the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 belongs to %2, and %3 reaches over it; no machine has it yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take other addresses in “%1”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take other addresses in “%1”, or correct “%2”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This remote holds a password or token, for everybody to read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take it out, revoke it, and keep a new one with “castello secret set NAME”; credentials names it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This remote is an example; write your repository&apos;s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux does not reach this remote; write an address with ssh:// or https://</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux needs the remote as an address: write %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no folder within the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the way to it from the repository&apos;s top: clusters/home.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is no age recipient; write one that begins with age1 and has 62 characters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a group: its machines are called after it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a domain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another group has the id “%1” already; machines would be mixed up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the group that was never deployed another id.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not an e-mail address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the one at which Let’s Encrypt reaches you.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This e-mail address is an example, which the issuer refuses; write yours</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing says which token opens your DNS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep one that may edit the zone with “castello secret set NAME”, and write that name here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes does not take the label “%1=%2”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names and values are up to 63 letters, digits, dashes, dots and underscores; a domain may stand before the name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses a worker that labels itself “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Labels of kubernetes.io are its own; take a domain of yours. With one that is refused, the machine gets none at all.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove the label</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is too large or too small for services; take one from /%2 to /%3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is more than Kubernetes can give to machines; take a /%2 or a smaller one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has room for the pods of %2 machines, and there are %3; take a larger one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each machine gets a /%1 of it for its pods.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without kube-proxy nothing leads services to their pods: flannel does not</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1=%2” is no taint; write it like %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Workers refuse a config with %1; move this patch to the group of the control planes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no address of a registry; write it like %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no provider “%1”; known are: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of memory is too little for Talos; give %2 at least</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A system disk of %1 is too small for Talos; give %2 at least</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>A control plane should have %n core(s) or more</source>
+        <translation>
+            <numerusform>A control plane should have %n core or more</numerusform>
+            <numerusform>A control plane should have %n cores or more</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There is no control plane machine; a cluster needs one at least</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n control planes bear no more failures than one fewer; take an odd number</source>
+        <translation>
+            <numerusform>%n control plane bears no more failures than one fewer; take an odd number</numerusform>
+            <numerusform>%n control planes bear no more failures than one fewer; take an odd number</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>etcd works while more than half of its members do: %1 of %2 must live.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All control planes live on %1; when it is gone, so is the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n host(s). With the control planes on several of them etcd bears the loss of one.</source>
+        <translation>
+            <numerusform>The castle has %n host. With the control planes on several of them etcd bears the loss of one.</numerusform>
+            <numerusform>The castle has %n hosts. With the control planes on several of them etcd bears the loss of one.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a data disk; write up to 34 letters, digits and dashes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A data disk of %1 is too small; give %2 at least</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” gives no keys for disks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write %1, with which each machine makes the key of its own UUID, or the address of a key server like %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Data disks stay readable under the contract v1.9; raise versions.contract, or encrypt nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>There is no %1: “%2” has %n machine(s)</source>
+        <translation>
+            <numerusform>There is no %1: “%2” has %n machine</numerusform>
+            <numerusform>There is no %1: “%2” has %n machines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} in a group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded</source>
+        <translation>
+            <numerusform>Only %n machine has a data disk for Longhorn, so volumes stay degraded</numerusform>
+            <numerusform>Only %n machines have a data disk for Longhorn, so volumes stay degraded</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Set %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add host %2 and place %1 there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Place %1 on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spread %1 over all hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add network %2 and connect %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add data disks for Longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no known version; write it like %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no Talos contract %1; known are v1.%2 to v1.%3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 does not understand machine configs of the newer contract %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take a newer Talos, or the contract of this one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 is not known; known are v1.%2 to v1.%3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take one of these.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take one of these, or another Talos.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“gitops.workloads” needs Flux; write its version as versions.flux</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“cni: cilium” needs a version; write it as versions.cilium</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“components.longhorn” needs a version; write it as versions.longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text is not UTF-8 here; save the file in UTF-8</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is a control character here; remove it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is a lone carriage return here; end lines with a line feed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a path; write keys with dots between them, for example groups.worker.count</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no place “%1” in the document</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No value can begin with this sign</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A key is missing here; write one before the colon</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An alias cannot be a key; write the key itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This alias stands inside the value it refers to; write the value out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key “%1” is not text for YAML; put it in quotes: &quot;%1&quot;</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Merging with “&lt;&lt;” is not supported; write the keys out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A list or a mapping cannot be a key; use a text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>This is nested deeper than %n level(s); flatten it</source>
+        <translation>
+            <numerusform>This is nested deeper than %n level; flatten it</numerusform>
+            <numerusform>This is nested deeper than %n levels; flatten it</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The key “%1” stands here twice; remove one of them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The aliases unfold to too many values; write fewer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This bracket is never closed; its end is a “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This line is indented by a tab; YAML wants spaces</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is not valid YAML: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text is larger than 16 MiB; split it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The YAML cannot be read: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is nothing in the text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is a second document in the text; remove the line “---” and what follows it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is a container</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is a template; clone it and adopt the clone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it belongs to another castle (%1); destroy it there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is locked (%1); wait until that has ended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it runs; shut it down first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is %1 of this castle already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is VM %2 already; take that one away first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) cannot be adopted: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle has no machine “%1”; it has %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no VM %1 in sight; %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>a disk</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is not surely %2 although it was told so; see “castello status”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of this castle; change the address, or remove that VM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a finding and its remedy</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machines of this castle exist and its secrets %1 are not here; restore the file from Git: without it nobody can talk to them, and new secrets would make a second cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the provider is not ready for this castle; nothing was done:
+%1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is protected; set metadata.protected to false first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd cannot be backed up into the folder %1; check who owns it, its permissions and whether its disk is full or mounted read-only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the snapshot %1 cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds no whole snapshot of etcd; name another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there are no secrets at %1; the first deploy makes them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not a healthy voter of etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane could give a snapshot of etcd; “castello status” shows how they are. If more than half of them are lost for good, “castello recover” is for that</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is being written by somebody else; wait until that is over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing can be written into the folder %1; check who owns it, its permissions and whether its disk is mounted read-only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane has data of etcd, and no snapshot lies in %1; name one with --from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to come back without its data of etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to take the snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not take the snapshot; run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd to come up on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; run this again, perhaps with another one after --from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the data of etcd to come from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what %1 has is kept in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s secrets %1 are not here; restore the file from Git: without it nobody can talk to its machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the folder %1 cannot be made; check its permissions and the free space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; check its permissions and the free space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not YAML: a mistake of Castello</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no secrets yet: the first deploy makes them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no cluster yet: the first deploy makes it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s files cannot be kept in Git: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n commit(s) of yours</source>
+        <translation>
+            <numerusform>%n commit of yours</numerusform>
+            <numerusform>%n commits of yours</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 gets: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle names no operator who may read its secrets. “castello identity new” makes an age identity and prints its recipient; put that into secrets.operators</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no operator&apos;s age identity in %1. “castello identity new” makes one, “castello secret set %2” stores one that you have</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt gives %1 no more certificates for now: it had too many of late. For tries set components.certManager.issuer to staging; else it is asked again after the time that it names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the certificate of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no certificate yet, and gets it when the entry in your DNS is seen, which can take some minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no certificate yet, and gets it when the name leads to the ingress, on port 80 as well</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no certificate yet: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <comment>a value that is not there</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>something else</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not as in Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is %2, in Git %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is refused: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is no longer in Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it does not read the workloads repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it uses %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not compared: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux brings about nothing on this cluster; deploy the castle first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux has no part “%1”; there are: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer does not know the server of %1, and Flux must be told whom to trust; connect to it once with ssh, compare the fingerprint, and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2; take that file from Git, or make a new identity with “castello identity cluster”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>rests: somebody told Flux to leave it as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository could not be read: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux could not be looked at: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has been changing this castle since %2</source>
+        <comment>person and computer, time</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; wait until that run is over. If that computer is gone, its word counts until %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>all services of the machine to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the iSCSI service to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volume %1 to be ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the control planes together</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>something answers at %1, port %2, the address meant for %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>something refuses connections at %1, the address meant for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take it away from there, or choose other addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if that is not a firewall, take the address away from there, or choose other addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Image Factory could not be asked for Talos %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image is ordered from this computer: it must reach the factory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Image Factory does not build Talos %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>choose a version that it has, up to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>try again later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 in the same folder has its secrets in the same file, %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>give each castle a folder of its own, or another secrets.bundle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no age identity in %1 that could open the castle&apos;s secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>connecting to the provider in the window makes one, and so does “castello identity new”; one that you have is kept by “castello secret set %1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle names no operator who may read its secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none of the castle&apos;s operators is you: its secrets could not be opened here again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>add your recipient to secrets.operators: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make me an operator</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd to come from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd is kept in %1, %2</source>
+        <comment>file, size</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd had been bootstrapped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a majority of etcd&apos;s members; %1 has its data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to say whether it has etcd data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>time to be synced and the container runtime to be healthy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd begins on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd to have %1 as a voting member</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is one of %1 etcd members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has data of an etcd that the others are no members of: it was away while that was recovered. Take it out of the castle (absent: true) and deploy, then put it back and deploy again: it is made anew</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd to be well on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to leave etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has left etcd; %1 members remain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no other control plane answers; nothing was removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux was told to leave the repository unread; “castello flux resume” lets it read again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux to read the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux to read the repository: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this deploy key to be registered at the repository&apos;s server, to read and to write: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this deploy key to be registered at the repository&apos;s server, to read only: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux cannot open an encrypted file of the workloads repository: it was encrypted for other keys than the cluster&apos;s. Encrypt it for secrets.cluster as well, push it, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2, which Flux was told to leave as it is; “castello flux resume” lets it go on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux to begin with it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has everything</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to take the changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s) changed in %1</source>
+        <translation>
+            <numerusform>%n file changed in %1</numerusform>
+            <numerusform>%n files changed in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Flux&apos;s own objects</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the API to take %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>reads %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>reads %1; has %n certificate(s) of the last cluster</source>
+        <translation>
+            <numerusform>reads %1; has %n certificate of the last cluster</numerusform>
+            <numerusform>reads %1; has %n certificates of the last cluster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>is not in Git: somebody took it out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes API to answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a control plane to hand out the kubeconfig</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kept encrypted in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes API to be ready at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>answers at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes node to be Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine to say how it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no Kubernetes node any more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 pods to leave</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be allowed to leave: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stays cordoned, as somebody left it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>takes pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>takes pods again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes node to be deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux to let go of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository still asks for Longhorn, in lines that somebody changed: take %1 out there, and deploy again. Nothing was removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to be uninstalled: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to be uninstalled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is uninstalled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another machine answers at %1: its SMBIOS UUID is %2, not %3. Free the address, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no network card with the planned address %2; destroy and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no disk of %2 as planned; destroy and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets for %1 are not there; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the operator&apos;s identity from the key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets are there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>made and encrypted: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to take the castle&apos;s files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; kept at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; not kept in Git: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster to tell its certificates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the certificates of this cluster may not be kept, and the next one has to ask for new ones: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>goes on without</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there are none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n kept</source>
+        <translation>
+            <numerusform>%n kept</numerusform>
+            <numerusform>%n kept</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not in the castle any more; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another machine answers in place of %1; nothing was sent to it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the address of %1 is not known; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Talos API to answer at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its config already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for its config at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>takes the config that an earlier run sent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not wait for its config any more; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine to check the config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine to take the config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>took its config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Talos API to answer with the cluster&apos;s certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs Talos %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Talos API to answer with the cluster&apos;s certificate; it says: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>takes its new config when it starts again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has its new config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machines are gone, but what is listed above is still there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the run ended well, yet the world is not as the castle says; see the plan above and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the run ended well, yet something of the castle is there again; see the plan above and destroy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the copy of the repository in %1 cannot be used; delete that folder, and see that there is room on the disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not let us in; load a key that may into the ssh-agent (ssh-add), or register yours there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not let us in; keep a token that may with “castello secret set NAME”, and name it in the castle as the repository&apos;s credentials</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer does not know the server of %1; connect to it once with ssh, compare the fingerprint, and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer does not trust the certificate of %1; if it is your server&apos;s own, add its authority to those of the system</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>somebody changed %1 meanwhile; try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no repository %1, or we may not see it; make an empty one there, or correct gitops in the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not take the change; see what protects the branch %2 there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached; check the address and this computer&apos;s network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the repository in %1 cannot be used; see what “git status” says there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle lies in the repository %1, which is no clone of %2; correct gitops.infrastructure.remote, or move the castle&apos;s files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not on the branch “%2”, where the castle&apos;s files are to be kept; check that branch out, or correct gitops.infrastructure.branch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Git is told to ignore %1, without which nobody else can reach the castle; take it out of .gitignore, or gitops.infrastructure out of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has files already, and %2 is no clone of it; clone it, and move the castle&apos;s files into the clone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A line break or control character stands in a request or its credentials; enter them again without it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no address that can be used; write it as https://HOST or https://HOST:PORT.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; is the disk full?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The request to %1 was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 could not be reached within %n second(s); check the address and that the server runs.</source>
+        <translation>
+            <numerusform>%1 could not be reached within %n second; check the address and that the server runs.</numerusform>
+            <numerusform>%1 could not be reached within %n seconds; check the address and that the server runs.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 took the request, but its answer was lost; whether it was done has to be looked up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>no answer within %n second(s)</source>
+        <translation>
+            <numerusform>no answer within %n second</numerusform>
+            <numerusform>no answer within %n seconds</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 did not answer within %n second(s).</source>
+        <translation>
+            <numerusform>%1 did not answer within %n second.</numerusform>
+            <numerusform>%1 did not answer within %n seconds.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 broke the connection off before it had answered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not take the whole of %2; it may lack room, or we the right to put a file there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The look at %1 was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, port %2, did not answer in time; check the address, and that no firewall stands between.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 refused the connection after it had shown its certificate; the client certificate is probably not one of this cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 could not be reached; check the address and that the server runs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is trusted, but made out for another name; use a name that it carries, or set its fingerprint to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 shows another certificate than the pinned one. If it was renewed and you trust it, set the fingerprint to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 shows a certificate that the pinned authority did not sign, or that is not valid now (fingerprint %2); check that the address belongs to this server. If its authority was made anew and you trust it, pin that one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 shows a certificate that the cluster&apos;s own authority did not sign (fingerprint %2); check that the address belongs to this cluster and that the secrets bundle is its own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 shows a certificate that this computer does not trust. If it is your server, set its fingerprint to %2 after comparing it with the one that the server itself shows.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 does not say which versions it has; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 refuses the schematic; check the system extensions and kernel arguments.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 did not register the schematic; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 makes another image of the schematic than was planned; use a factory without a login.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 knows no such image; check the Talos version.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 cannot make the image now; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image factory %1 does not hand out the image; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again from a control plane.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 is not ready yet; wait and try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s) still run on %1; see what holds them, then try again.</source>
+        <translation>
+            <numerusform>%n pod still runs on %1; see what holds it, then try again.</numerusform>
+            <numerusform>%n pods still run on %1; see what holds them, then try again.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 does not have this object.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 cannot do this now; wait and try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 does not accept this request.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 is not ready to answer; wait and try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 did not say whether it was done; look before repeating it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 failed; its own words follow.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API gave an answer that is no JSON; check that the endpoint is a Kubernetes API.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 knows no objects of the kind %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no id, so its machines could not be told from other castles&apos;. “castello new FILE --from THIS” writes a copy with an id; or rehearse this one with --provider lab</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is an example; write the address of your repository into the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no entry “%2”; %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data centre restricts tags, and “%1” is not among those that are allowed; as the administrator add it under Datacenter, Options, User Tag Access, or set that to “free”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The token lacks the right %2 on %1. “castello provider check” prints the commands that give what a deploy needs; by hand, give it to the token, and to its user only if that one is there for Castello alone.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VM is locked (%1); wait until that has ended, or have an administrator unlock the VM.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Something else is at work on the VM or the storage; try again when it has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VM&apos;s configuration was changed meanwhile; look at it and try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What was to be made exists already; look at whose it is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The template&apos;s storage cannot hold linked clones; write “linkedClone: false”, or move the template&apos;s disk to another storage.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VM runs already.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It cannot be taken away while it runs, is protected or is in use.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Proxmox server knows no host of that name; correct it in the castle.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What was asked for does not exist on the Proxmox server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Proxmox cluster has no quorum and changes nothing now; bring enough of its hosts back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The storage has no space left; make room there and run again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The task was broken off, as happens when the host restarts; what it did has to be looked up. Run again to go on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox could not do it: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox refused a value: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The token was refused by %1; check that it is complete (USER@REALM!ID=SECRET), exists and has not expired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the host that this is about; check that the host is up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 passed the request on and got no answer; whether it was done has to be looked up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>task %1 %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 refused the login; check user name, realm (root@pam, name@pve) and password, and the code if one was asked for.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not answer the login; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The second factor of %1 works in a browser only; make an API token and use that.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 wants the second factor of %2, and nobody is there to ask; use an API token, or start it yourself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Proxmox credentials are not complete; enter a token as USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as USER@REALM:PASSWORD.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not answer as a Proxmox server does; check the address and the port.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The login to %1 was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The login to %1 took too long; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has been out of reach for minutes, so that nobody knows how the task %1 %2 ended. Once it answers again, run this again: it looks first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not take the login of %2 any more; start it again to log in anew.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>creates VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>clones VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>starts VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stops VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>shuts VM %1 down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>destroys VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>moves VM %1 to another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>takes a snapshot of VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>grows a disk of VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>backs VM %1 up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>downloads %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer to download the image: %1 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer to download the image for another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the folder %1 cannot be made</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a task on %1 that brings an image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image is still being copied to %1; deploy again when it is there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image to be copied to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what became of the image; an answer was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to download the image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image to be sent to %1: %2 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>half of the image lies on %1, left by a copy that was broken off; remove %2 there and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another way: %1 cannot reach the Image Factory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lies on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Image Factory to know the schematic</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Image Factory to build the image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the download ended well and the image is not on %1; look at the task in Proxmox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If another cluster uses the same storage, or the host was set up anew, disks with this VMID may be somebody else&apos;s. Remove them by hand only if no cluster on that storage has a VM with this VMID and nobody needs what is on them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 in the pool %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the host %1 has no storage %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the storage %1 is not active on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“pvesm status” on that host says why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the disks on %1 take %2, and %3 has %4 left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this storage gives every disk its whole size at once; make room, or smaller disks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the disks on %1 may grow to %2, and %3 has %4 left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>thin storage takes them until it is full; make room, or smaller disks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the storage %1 does not take “%2”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>allow it with “pvesm set %1 --content %2”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the host %1 has %n core(s), fewer than %2 shall have</source>
+        <translation>
+            <numerusform>the host %1 has %n core, fewer than %2 shall have</numerusform>
+            <numerusform>the host %1 has %n cores, fewer than %2 shall have</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Proxmox does not start such a VM; give it fewer cores, or another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the processor of %1 lacks %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos needs x86-64-v2; place the machines on a host with a newer processor, or, when this host is a VM itself, give it the CPU type “host”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machines on %1 take %2 of memory; it has %3, of which %4 are free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stop other VMs there, give the machines less memory, or place some on another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 keeps the rights that it has. What it lacks itself, its token lacks, too; a token of a user made for Castello, like castello@pve!app, has all that it is given</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>rights of its own there would replace those that %1 has from above; use a token of a user made for Castello, like castello@pve!app</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of %1 is %n second(s) ahead of this computer&apos;s</source>
+        <translation>
+            <numerusform>the clock of %1 is %n second ahead of this computer&apos;s</numerusform>
+            <numerusform>the clock of %1 is %n seconds ahead of this computer&apos;s</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of %1 is %n second(s) behind this computer&apos;s</source>
+        <translation>
+            <numerusform>the clock of %1 is %n second behind this computer&apos;s</numerusform>
+            <numerusform>the clock of %1 is %n seconds behind this computer&apos;s</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificates would not be valid yet, or not any more; have both follow the same time: “timedatectl set-ntp true”, here, and “chronyc tracking” there says how far off it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no pool %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make it with “pveum pool add %1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no host %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the host %1 is not online</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>switch it on, or place its machines elsewhere</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the host %1 could not be asked: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“pvecm status” on a host says whether they reach each other</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the host %1 has no bridge %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make it on the host under System, Network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make it on the host under System, Network, or use one that it has: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>on %1 Talos installs itself from its ISO: the storage %2 takes no disk images to import</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>on %1 Talos installs itself from its ISO: Proxmox VE %2 imports no disk images</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>importing is quicker; “pvesm set %1 --content %2” allows it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>importing is quicker; 8.4 and later do it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox VE %1 imports no disk images</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>update it to 8.4 or later, or write image: auto, so that Talos installs itself from its ISO</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as the administrator run on a host: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no right to let %2 fetch images: this computer fetches them and sends them there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lacks %3 on %4 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no rights at all at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a token with privilege separation has only what is given to it and to its user; as the administrator run on a host: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) on %3 is no template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“qm template %1” on that host makes it one, for good; it must be off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the template %1 is on %2, and %3 has none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a clone comes to be where its template is: make a template on %1, too, and write the name that both have; or place the machines on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make one from a Talos disk image (nocloud) with a cloud-init drive, correct the name, or take the line away, so that Castello fetches an image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>to show a template to the token, as the administrator run: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no template %2 that the token may see</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the storage %1 of the template %2 cannot hold linked clones (%3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the template %1 on %2 has no disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the template %1 on %2 has the disks %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it must have one, scsi0, with Talos on it; data disks are made by Castello</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the disk of the template %1 has %2, more than %3 shall have</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>disks do not shrink: ask for %1 or more as systemDisk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the template %1 has cloud-init files of its own (cicustom)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its clones would not get their addresses; “qm set %1 --delete cicustom” takes them away</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the template %1 has %n network card(s); only the first one gets an address</source>
+        <translation>
+            <numerusform>the template %1 has %n network card; only the first one gets an address</numerusform>
+            <numerusform>the template %1 has %n network cards; only the first one gets an address</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>remove the others from the template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n template(s) on %1 are called %2</source>
+        <translation>
+            <numerusform>%n template on %1 is called %2</numerusform>
+            <numerusform>%n templates on %1 are called %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>write the VMID of the right one: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>There is a VM %1 on %2, %3. Unless its task still runs it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7837,6 +7228,121 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>%1 of the castle %2, made by Castello. The next line says whose it is: leave it as it is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 to appear; the answer to the create call was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image %1 is not on %2 any more; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is not exactly one template %1 on %2; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 on %2 is no template any more; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the template of %1 has the disks %2; it must have one, scsi0, with Talos on it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 to be unlocked (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the VMID %1 has a VM that the token may not see; deploy again, and %2 gets another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox to say whether VMID %1 is free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 was created and is not there; look at its task in Proxmox and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is VM %1 on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox&apos;s HA manager has given VM %1 up after an error and switches it neither on nor off. Have an administrator see why (Datacenter, HA) and run “ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it in Proxmox and plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 of %2 is gone; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what became of VM %1; an answer was lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is as the castle says</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>has %n core(s) and %1</source>
+        <translation>
+            <numerusform>has %n core and %1</numerusform>
+            <numerusform>has %n cores and %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>is large enough</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has no ISO in its drive</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>starts from its disk alone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine to shut down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is gone; disks with its VMID are still there: %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>VM %1 is still on its way to another host; run again when it has arrived. If Proxmox shows no such task, the migration was broken off: have an administrator run qm unlock %1 on %2.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7845,26 +7351,257 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>VM %1 is on its way to another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>VM %1 to arrive on another host</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>castello::SwitchField</name>
     <message>
-        <source>Yes</source>
-        <comment>a setting is on</comment>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::Talos</name>
-    <message>
-        <source>Talos %1 does not understand configs of contract %2; change versions.talos or versions.contract.</source>
+        <source>the folder %1 cannot be made; make its parent writable</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>There is no Talos contract “%1”; set versions.contract to one of: %2.</source>
+        <source>nothing can be written in %1; make room there, or make the folder writable, and run again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another run of this castle is in progress since %1 (process %2); wait for it, or end it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is nobody to encrypt to; name at least one age recipient</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>none of the %n age identities opens the file; ask one of its recipients to add you</source>
+        <translation>
+            <numerusform>the only age identity at hand (%n) does not open the file; ask one of its recipients to add you</numerusform>
+            <numerusform>none of the %n age identities opens the file; ask one of its recipients to add you</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the passphrase is empty; give one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the passphrase does not open the file; check it and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is a private age identity; give the public recipient, which begins with age1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SSH keys are not supported as recipients; make an age key with age-keygen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>post-quantum recipients (age1pq1…) are not supported yet; use an X25519 recipient (age1…)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>recipients of the age plugin %1 are not supported; use an X25519 recipient (age1…)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not an age recipient; copy the whole line that begins with age1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use an X25519 identity</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>identities of age plugins are not supported; use an X25519 identity</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>SSH keys are not supported as identities; make an age key with age-keygen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is a public age recipient; give the identity, which begins with AGE-SECRET-KEY-1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is not an age identity; copy the whole line that begins with AGE-SECRET-KEY-1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 of the age keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no age identity in the text; give a line that begins with AGE-SECRET-KEY-1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file %1 cannot be read; check who owns it and its permissions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file %1 cannot be written; check who owns its folder and the permissions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file %1 could not be written whole and was left as it was; make room on the disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the folder %1 cannot be made; check the permissions of the one above</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>secrets of the environment cannot be changed from here; set %1 where Castello is started</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the environment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the system keychain refused; unlock it and allow Castello to use it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys file:PATH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the system keychain did not answer within %n minute(s); unlock it and try again</source>
+        <translation>
+            <numerusform>the system keychain did not answer within %n minute; unlock it and try again</numerusform>
+            <numerusform>the system keychain did not answer within %n minutes; unlock it and try again</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the system keychain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the passphrase file %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Talos secrets bundle cannot be used: %1: %2; restore the file from Git or a backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the text is missing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is not base64 of 32 bytes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is not a token of the form abcdef.0123456789abcdef</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is not base64</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make the Talos secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there must be exactly one of secretboxencryptionsecret and aescbcencryptionsecret</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 of the Talos secrets bundle is not YAML</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no Talos secrets bundle at %1; deploy makes one, or take it from Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets would be encrypted to operators of whom none is you; add your age recipient to secrets.operators of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file has no age recipient; add one with sops updatekeys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none of your age identities opens the file; give the identity of one of its recipients: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file was changed after it was encrypted: its MAC does not fit; take it from Git again, or edit it with sops</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only a mapping without a key “sops” can be encrypted; rename that key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file has keys that are not age keys, which would be lost; edit it with sops</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 of the SOPS file is not YAML, or begins a second document</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 of the SOPS file has no “=”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no line of an environment file; write it as one value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SOPS file has more than one rule about what is encrypted; keep one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SOPS file&apos;s key is shared among key groups (key_groups), which is not supported; use one group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SOPS file selects by comments (%1), which is not supported; use encrypted_regex</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file is not encrypted with SOPS: it has no mapping “sops”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a whole number has more than 64 bits; write it as a text in quotes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a number is infinite or none at all; write it as a text in quotes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a value is not text; decrypt the file with sops itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is not a value that SOPS encrypted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sent an etcd snapshot that is not whole; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no etcd data.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7920,10 +7657,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The machine sent a kubeconfig archive that cannot be read; try again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Talos gave an empty answer; try again.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7932,121 +7665,1798 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Talos %1 does not run Kubernetes %2; change versions.kubernetes.</source>
+        <source>Host</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The machine sent an archive that cannot be read; try again.</source>
+        <source>%1 that machines live on.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 sent an etcd snapshot that is not whole; try again.</source>
+        <source>Control planes</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 has no etcd data.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::TalosBundle</name>
-    <message>
-        <source>the Talos secrets bundle cannot be used: %1: %2; restore the file from Git or a backup</source>
+        <source>Three machines that run Kubernetes itself; the cluster bears the loss of one.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the text is missing</source>
+        <source>Workers</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>this is not base64 of 32 bytes</source>
+        <source>Machines that run your applications. Change how many they are at any time.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>this is not a token of the form abcdef.0123456789abcdef</source>
+        <source>Network</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>this is not base64</source>
+        <source>Addresses for machines, and how they reach the outside.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>make the Talos secrets</source>
+        <source>Longhorn</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>there must be exactly one of secretboxencryptionsecret and aescbcencryptionsecret</source>
+        <source>Storage that keeps copies of every volume on several machines.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>line %1 of the Talos secrets bundle is not YAML</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::TalosSteps</name>
-    <message>
-        <source>%1 is not in the castle any more; plan again</source>
+        <source>Load balancer</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the address of %1 is not known; plan again</source>
+        <source>MetalLB: gives services addresses of your network.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the Talos API to answer at %1</source>
+        <source>Ingress</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>has its config already</source>
+        <source>Traefik: leads web addresses to applications.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>waits for its config at %1</source>
+        <source>Certificates</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the machine to check the config</source>
+        <source>cert-manager: gets certificates from Let&apos;s Encrypt and renews them.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the machine to take the config</source>
+        <source>Flux</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>took its config</source>
+        <source>Keeps the cluster as your Git repository says.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the Talos API to answer with the cluster&apos;s certificate</source>
+        <source>Repository</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>runs Talos %1</source>
+        <source>A Git repository: for the castle&apos;s own files, and for what Flux reads.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the Talos API to answer with the cluster&apos;s certificate; it says: %1</source>
+        <source>Application</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 does not wait for its config any more; deploy again</source>
+        <source>Something of your own from an image: a blog, a shop.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>another machine answers in place of %1; nothing was sent to it</source>
+        <source>%1 %2</source>
+        <comment>how many machines are in a state: 3 running</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>takes its new config when it starts again</source>
+        <source>%1: this castle asks for %2. What the host has is not known yet; Plan or Refresh looks at it.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>has its new config</source>
+        <source>%1 of %2</source>
+        <comment>capacity of a host: 12 of 24</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>takes the config that an earlier run sent</source>
+        <source>%1: %2 in all; %3 used by others, %4 by this castle, %5 planned.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%L1 GiB</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%L1 MiB</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cores</source>
+        <comment>capacity of a host</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>memory</source>
+        <comment>capacity of a host</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>disk</source>
+        <comment>capacity of a host</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not placed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drag these onto a host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drop control planes or workers here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>on host %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>on no host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>connected to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no longer in the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln here</source>
+        <comment>machines of a group on this host</comment>
+        <translation>
+            <numerusform>%Ln here</numerusform>
+            <numerusform>%Ln here</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln core(s) · %1</source>
+        <comment>machine</comment>
+        <translation>
+            <numerusform>%Ln core · %1</numerusform>
+            <numerusform>%Ln cores · %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Control plane</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>kind and name of an item</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln machine(s)</source>
+        <translation>
+            <numerusform>%Ln machine</numerusform>
+            <numerusform>%Ln machines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gateway %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VIP %1</source>
+        <comment>shared address of the API</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik · %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt, staging</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replica(s)</source>
+        <translation>
+            <numerusform>%Ln replica</numerusform>
+            <numerusform>%Ln replicas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>workloads</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>infrastructure</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>inside the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; items are placed anew</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is damaged or of another version; items are placed anew, and saving replaces it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; the castle itself was saved</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>drawn</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>to be created</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>to be changed</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>to be destroyed</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>being worked on</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>running</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>drifted</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Usage: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>say what to do; “castello help” lists the commands</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is a castle, and there is no display to show it on; say what to do with it, for example “castello validate %1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no command; “castello help” lists them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>say what to do with “%1”:
+%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--%1 does not belong to this command</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>wrong number of arguments</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the only other provider is “lab”; without --provider the castle&apos;s own are used</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--speed takes a number from 1 to 1000</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--role takes one of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--hours takes a number from 1 to 87600</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>simulated machines instead of the castle&apos;s own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>how much faster than life the lab is: 1 to 1000</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>where secrets are: keychain, environment or file:PATH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>do not ask</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>plan the destruction</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only when its lifetime is over; else do nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>where to write: a folder, or the file of a plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>do what this plan says, and nothing else, without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what to start from: another castle than the sample, or a snapshot of etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what its owner may do: os:admin, os:operator, os:reader, os:etcd:backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>how long it is valid; a year if not said</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print for programs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>deploy a castle in the lab, from nothing, and show what came of it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>check a castle; nothing is contacted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>write every file that follows from a castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show what a deploy would do; exit code 2 when that is something</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make the world as the castle says</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take away every machine of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show what there is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print what kubectl needs to reach the cluster, as its administrator: a secret</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print what talosctl needs to reach the machines: a secret</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make a VM that lost its marks, or was made by hand, a machine of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>keep what etcd holds beside the castle, encrypted for its operators</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>give a cluster its etcd back that lost more than half of its control planes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>list the Talos images that lie on the castle&apos;s storages</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delete those that this castle does not use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print what an administrator runs there to make a token with just the rights needed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change one value in a castle file and nothing else in it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>write a castle with an identity of its own, from the sample or from another castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take over the secrets of a cluster that lives: a secrets.yaml of talosctl, or a control plane&apos;s config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make the operator&apos;s age identity, keep it in the key store and print its recipient</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print the recipient of the operator&apos;s age identity</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make the age identity that the cluster gets, which opens encrypted workloads and nothing else, and print its recipient</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print the key with which the cluster reads the workloads repository, to be registered there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>have Flux look at Git now, and wait until everything, or one part such as longhorn, is as it stands there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show how the cluster differs from the workloads repository, and change nothing; the exit code is 2 when it does</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>have Flux leave everything, or one part, as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>have Flux go on with what was suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>store a secret, read from the terminal or standard input</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>let castles send a provider&apos;s credentials to one more server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>remove a secret from the key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show the lab and what is in it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>empty the lab; from now on it plays that release of Proxmox VE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>end the lab; its world is gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>put a VM that is not ours into the lab</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>clone a VM in the lab by hand, with its tags and description</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cut a host&apos;s power, for two minutes or so many seconds of the lab&apos;s time; 0 is for good</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>error</source>
+        <comment>severity of a rule</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <comment>severity of a rule</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello %1: Talos Linux clusters on Proxmox VE, from one file and back.
+
+Usage: castello [FILE] opens the window, castello COMMAND works without one:
+
+</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>
+“castello help COMMAND” tells its options, “castello help rules” what a castle is checked for.
+Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
+</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no lifetime; write one, for example metadata.lifetime: 12h</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machines of %1 do not tell since when they are there; destroy it without --expired</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not there: there is nothing to destroy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is to live until %2: nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minute</numerusform>
+            <numerusform>%n minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hour(s)</source>
+        <translation>
+            <numerusform>%n hour</numerusform>
+            <numerusform>%n hours</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>etcd has lost its majority for good. It is recovered from the data of %1, the newest there is; they are kept beside the castle first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has lost its majority for good. It is recovered from %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lost is everything that was done in the cluster since %1, %2 ago.</source>
+        <comment>time, age</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lost is everything that was done in the cluster since that file was made.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is wiped but for its config and its data disks, and starts anew.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs pods: copies of volumes that Longhorn has on its system disk are lost. Where a volume has no other, so is the volume.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If %1 can come back, stop here and start them: then nothing is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volumes on other disks keep their data; Longhorn forgets replicas that are newer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the snapshot of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What etcd holds is kept in %1 (%2).</source>
+        <comment>file, size</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator opens it by hand: age -d -i IDENTITY-FILE %1 &gt; etcd.db</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted, since there are newer ones: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Type the castle&apos;s name to go ahead:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no workloads repository; set versions.flux and gitops.workloads.remote</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as in Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is read without a key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Register this key at %1, to read and to write; the cluster has its other half:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Register this key at %1, to read only; the cluster has its other half:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set secrets.cluster of the castle to this recipient; then the cluster opens what is encrypted for it, and nothing else:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what was read makes no castle; please report it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 exists; name another file with --out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrote %1 with %n machine(s).</source>
+        <translation>
+            <numerusform>Wrote %1 with %n machine.</numerusform>
+            <numerusform>Wrote %1 with %n machines.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Everything that was read is in it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) did not come along; they are listed above.</source>
+        <translation>
+            <numerusform>%n thing did not come along; it is listed above.</numerusform>
+            <numerusform>%n things did not come along; they are listed above.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kept in %1 as “%2”. Make a copy of that entry in a safe place: whoever loses it loses the castles&apos; secrets. Recipient:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds no operator&apos;s identity; “castello identity new” makes one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (not shown):</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kept in %1 as “%2”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As before it is for %1 only.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castles may send “%1” to %2 now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not in %2 any more.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no VMID; write a number</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab does not run; a rehearsal starts it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab runs, %1 times faster than life; its Proxmox is %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab is empty.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab does not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) is in the lab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is a clone of VM %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no number of seconds; write one, or 0 for good</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is off, and stays so.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is off; it comes back in %n second(s).</source>
+        <translation>
+            <numerusform>%1 is off; it comes back in %n second.</numerusform>
+            <numerusform>%1 is off; it comes back in %n seconds.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” cannot be read; name a secrets.yaml of talosctl</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1. Delete %2, or keep it where nobody else reads it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has errors; nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle or the world is not as it was when the plan was made, and more would have to be done; nothing was done. Look at what is planned now, and make the plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everything on these machines will be lost. Type the castle&apos;s name to go ahead:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Go ahead? Type yes:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>warning: %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>    most likely: %1 %2</source>
+        <comment>cause, remedy</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopped: %1 steps done, %2 remain. Run the same command again to go on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not finished: %1 steps done, %2 remain. Mend the cause and run the same command again to go on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>left over: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the plan cannot be written to %1 (%2); choose another place</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the plan %1 was made for another castle file, for this one before it was changed, or for another place (the lab, or your providers); nothing was done. Make the plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machine config: other values of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (was %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>  Git: %n file(s) of the workloads repository</source>
+        <translation>
+            <numerusform>  Git: %n file of the workloads repository</numerusform>
+            <numerusform>  Git: %n files of the workloads repository</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>        and %n more</source>
+        <translation>
+            <numerusform>        and %n more</numerusform>
+            <numerusform>        and %n more</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>  Flux brings about: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to destroy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>note: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not created</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for its config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>joining</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle does not ask for it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <comment>a part that Flux brings about</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2: %3 of %4 machines Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lab (simulated)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  is to live until %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  not touched: VM %1 (%2) on %3: %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · not ready yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · switched off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, since %2</source>
+        <comment>what a provider is at, and a time</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Provider now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Patched by the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Patched by the group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Patched by itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Address, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>MAC, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none yet; %1 %2 if that is free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not as drawn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Identity</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n drawn here</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n drawn here</numerusform>
+            <numerusform>%n drawn here</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 in use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, from before it was renamed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux says</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none yet; “Save as” gives one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>a field and the network or disk that it is of</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>group %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host’s name in %1. Another name means another host: machines that were made on the old one move.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Provider %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines are called after it: NAME-1, NAME-2. A new name keeps the machines and their addresses; their host names change.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What groups and providers call this network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its namespace on the cluster too. Under a new name it is another application, which does not see what the old one stored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What groups call this provider: NAME/HOST.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n items</numerusform>
+            <numerusform>%n items</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Selection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What is changed here is changed in all of them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Items of different kinds have no fields in common.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 ×%2</source>
+        <comment>a group and how many machines it has</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VIP</source>
+        <comment>shared address of the control planes</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s)</source>
+        <translation>
+            <numerusform>%n replica</numerusform>
+            <numerusform>%n replicas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>production</source>
+        <comment>issuer of certificates</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>staging</source>
+        <comment>issuer of certificates</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castle %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Host %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Control plane %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Network %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Repository %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Application %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has errors</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has warnings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has hints</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>create</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>replace</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>destroy</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>data disk %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2, %3 cores, %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 · %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>why</source>
+        <comment>reason of a change in the plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lost for good</source>
+        <comment>data in the plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>new</source>
+        <comment>file of a repository</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <comment>file of a repository</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <comment>file of a repository</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>workloads repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is read first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s) in Git</source>
+        <translation>
+            <numerusform>%n file in Git</numerusform>
+            <numerusform>%n files in Git</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>secrets of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>made once, kept encrypted beside the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>on %1; shared, so it stays after a destroy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>bootstrapped once, on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs on the cluster and makes of it what Git says</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n part(s) that Flux brings about</source>
+        <translation>
+            <numerusform>%n part that Flux brings about</numerusform>
+            <numerusform>%n parts that Flux brings about</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n machine(s)</source>
+        <translation>
+            <numerusform>%n machine</numerusform>
+            <numerusform>%n machines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>note</source>
+        <comment>line of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The next deploy brings this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is encrypted, so it cannot be compared here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “castello generate” writes it, encrypted, to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No difference: %1 is as shown here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “castello generate” writes it to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was deployed from here yet. After a deploy, this shows what has changed since.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No difference: this is what was deployed last.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle no longer gives this file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the text: “%1”, line %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle would ask for other addresses than these have: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API would leave %1, where every kubeconfig that was handed out looks for it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing happens to them before you deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Give %n machine(s) that run another address?</source>
+        <translation>
+            <numerusform>Give a machine that runs another address?</numerusform>
+            <numerusform>Give %n machines that run another address?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give a cluster that runs another address?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Change the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>running</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>done</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not begun: a step before it failed</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not begun: the run was ending</source>
+        <comment>state of a step</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello knows no web interface of this provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a machine or a host first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab has no web interface; choose the castle&apos;s own providers as the place</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This machine has no VM yet; a deploy makes it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;in the browser</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No browser could be opened here. The address is:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) on %3: %4 cores, %5, disks %6</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its notes, which stay:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It becomes %1. Its disks stay as they are; what changes:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  its SMBIOS UUID, its tags, a last line in its notes: whose it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no VMID; Proxmox shows it before the VM&apos;s name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Adopt it? Type yes:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in use by this castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No Talos image lies on the castle&apos;s storages; a deploy fetches what it needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to delete: no Talos image lies there that this castle does not use.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other castles that use one of these fetch it again when they need it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete them? Type yes:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>deleted: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  certificate %1
+  signed by %2, valid until %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  made out for other names: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>  Proxmox VE %1, %n host(s), as %2</source>
+        <translation>
+            <numerusform>  Proxmox VE %1, %n host, as %2</numerusform>
+            <numerusform>  Proxmox VE %1, %n hosts, as %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A deploy has what it needs there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” names no token; write USER@REALM!NAME, like %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source># for %1, as root on one of its hosts; the token&apos;s secret is printed once:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no entry “%1” in %2 yet: enter the token&apos;s secret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Connect to Proxmox VE…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect to Pro&amp;xmox VE…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;in Proxmox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; the next preview has nothing to compare with</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lab does not run, and its secrets are gone with it: deploy to it first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was done meanwhile</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The drawing and the images stay: Deploy makes it rise again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is deployed: %n machine(s) are as the castle says.</source>
+        <translation>
+            <numerusform>%1 is deployed: %n machine are as the castle says.</numerusform>
+            <numerusform>%1 is deployed: %n machines are as the castle says.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This was a rehearsal: nothing left this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All steps are done, but the result was not found as planned.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Plan again: the new plan says what is still to do.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look at the new plan and run it: it says what differs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) remain.</source>
+        <translation>
+            <numerusform>%n step remain.</numerusform>
+            <numerusform>%n steps remain.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) are done and stay done.</source>
+        <translation>
+            <numerusform>%n step are done and stay done.</numerusform>
+            <numerusform>%n steps are done and stay done.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You cancelled the deploy of %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You cancelled the destruction of %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume goes on from here; Destroy takes away what exists.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume goes on from here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Most likely: %1 %2</source>
+        <comment>cause, remedy</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of them waited for what failed.</source>
+        <translation>
+            <numerusform>%n of them waited for what failed.</numerusform>
+            <numerusform>%n of them waited for what failed.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See that the provider can be reached again, then Retry: it goes on from here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend the cause, then Retry: it goes on from here and repeats nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning: %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab ended while the run was on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Retry starts a new lab. It is empty, so that everything is made anew.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You cancelled before anything was done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Plan again when you are ready.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend the cause, then plan again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing was done: the world has changed since this plan was made.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look at the new plan and start again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to destroy: nothing of %1 exists here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing to do: the world is as the castle says.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 here, %2 on real hardware</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the castle an identity</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open r&amp;ecent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Go to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Theme</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <comment>menu</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8066,21 +9476,6 @@ After: %2</source>
     </message>
     <message>
         <source>Line %1, column %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::TextRanges</name>
-    <message>
-        <source>The text cannot be edited piece by piece; edit it by hand</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>It is nested too deeply</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A key is no text</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8125,740 +9520,11 @@ After: %2</source>
         <source>The look at %1 was cancelled.</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>%1 refused the connection after it had shown its certificate; the client certificate is probably not one of this cluster.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 could not be reached; check the address and that the server runs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The certificate of %1 is trusted, but made out for another name; use a name that it carries, or set its fingerprint to %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 shows another certificate than the pinned one. If it was renewed and you trust it, set the fingerprint to %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 shows a certificate that the cluster&apos;s own authority did not sign (fingerprint %2); check that the address belongs to this cluster and that the secrets bundle is its own.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 shows a certificate that this computer does not trust. If it is your server, set its fingerprint to %2 after comparing it with the one that the server itself shows.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1, port %2, did not answer in time; check the address, and that no firewall stands between.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 shows a certificate that the pinned authority did not sign, or that is not valid now (fingerprint %2); check that the address belongs to this server. If its authority was made anew and you trust it, pin that one.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
-        <translation type="unfinished"></translation>
-    </message>
 </context>
 <context>
     <name>castello::Validate</name>
     <message>
-        <source>the network&apos;s own address</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the broadcast address</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the gateway</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the DHCP range</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the virtual address</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the range of “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the load balancer&apos;s pool</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The gateway %1 is no address for a machine in %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The DHCP range is not inside %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 overlaps %2 of “%3”; take another network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is on no network; write a range of addresses for one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no network “%1”; known are: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not inside %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is too small for %n machine(s)</source>
-        <translation>
-            <numerusform>%1 is too small for %n machine</numerusform>
-            <numerusform>%1 is too small for %n machines</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is in %2 and in %3; an address can have one use only</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The virtual address %1 is in none of the networks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>An endpoint address must be that of the only control plane; with several, write vip</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The pool %1 is in none of the networks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not in the load balancer&apos;s pool (components.metallb.pool)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux needs the remote as an address: write %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a group: its machines are called after it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not a domain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not a host name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Another group has the id “%1” already; machines would be mixed up</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no provider “%1”; known are: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 of memory is too little for Talos; give %2 at least</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A system disk of %1 is too small for Talos; give %2 at least</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>A control plane should have %n core(s) or more</source>
-        <translation>
-            <numerusform>A control plane should have %n core or more</numerusform>
-            <numerusform>A control plane should have %n cores or more</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>There is no control plane machine; a cluster needs one at least</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n control planes bear no more failures than one fewer; take an odd number</source>
-        <translation>
-            <numerusform>%n control plane bears no more failures than one fewer; take an odd number</numerusform>
-            <numerusform>%n control planes bear no more failures than one fewer; take an odd number</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>etcd works while more than half of its members do: %1 of %2 must live.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal digits with colons</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is used by “%2”, and there is no bridge for it here</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox has VMIDs from %1 to %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>This range is too small for %n machine(s)</source>
-        <translation>
-            <numerusform>This range is too small for %n machine</numerusform>
-            <numerusform>This range is too small for %n machines</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” has VMID %2 as well; take ranges that do not meet</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a data disk; write up to 34 letters, digits and dashes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A data disk of %1 is too small; give %2 at least</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>There is no %1: “%2” has %n machine(s)</source>
-        <translation>
-            <numerusform>There is no %1: “%2” has %n machine</numerusform>
-            <numerusform>There is no %1: “%2” has %n machines</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} in a group</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded</source>
-        <translation>
-            <numerusform>Only %n machine has a data disk for Longhorn, so volumes stay degraded</numerusform>
-            <numerusform>Only %n machines have a data disk for Longhorn, so volumes stay degraded</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” is no known version; write it like %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos %1 does not understand machine configs of the newer contract %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos %1 is not known; known are v1.%2 to v1.%3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“gitops.workloads” needs Flux; write its version as versions.flux</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“components.longhorn” needs a version; write it as versions.longhorn</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kubernetes has no address yet; give it a virtual one (vip)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This remote is an example; write your repository&apos;s</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not an e-mail address</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This e-mail address is an example, which the issuer refuses; write yours</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set %1 to %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add host %2 and place %1 there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Place %1 on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add network %2 and connect %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Connect %1 to %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Use %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Use %1-%2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add data disks for Longhorn</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write the address of your router in this network, or correct the network itself.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write the range that your router gives out in this network, or nothing when none does.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take other addresses in “%1” or in “%2”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take addresses of a network of the castle that nothing else uses, machines and DHCP included.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux does not reach this remote; write an address with ssh:// or https://</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This is no age recipient; write one that begins with age1 and has 62 characters</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give the group that was never deployed another id.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write the one at which Let’s Encrypt reaches you.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take a newer Talos, or the contract of this one.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take one of these.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take one of these, or another Talos.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The machines are cloned from a template, so that “%1” has no meaning; remove one of the two</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Remove “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a template; write its name, or its VMID</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VMID %1 is on one host, and there are machines on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a clone comes to be where its template is: make one on each of these hosts, and write the name that all of them have</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Without a template nothing is cloned</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Remove “linkedClone”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This is not a certificate; write what stands in /etc/pve/pve-root-ca.pem of the server</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Nothing in Proxmox can be called “%1”; write the name as Proxmox shows it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kubernetes does not take the label “%1=%2”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Names and values are up to 63 letters, digits, dashes, dots and underscores; a domain may stand before the name.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kubernetes refuses a worker that labels itself “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Remove the label</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Without kube-proxy nothing leads services to their pods: flannel does not</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1=%2” is no taint; write it like %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no address of a registry; write it like %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no Talos contract %1; known are v1.%2 to v1.%3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Labels of kubernetes.io are its own; take a domain of yours. With one that is refused, the machine gets none at all.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Workers refuse a config with %1; move this patch to the group of the control planes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is too large or too small for services; take one from /%2 to /%3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has room for the pods of %2 machines, and there are %3; take a larger one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Each machine gets a /%1 of it for its pods.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>All control planes live on %1; when it is gone, so is the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>The castle has %n host(s). With the control planes on several of them etcd bears the loss of one.</source>
-        <translation>
-            <numerusform>The castle has %n host. With the control planes on several of them etcd bears the loss of one.</numerusform>
-            <numerusform>The castle has %n hosts. With the control planes on several of them etcd bears the loss of one.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Talos does not run on a processor like %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take the usual type</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Spread %1 over all hosts</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is on %2, and each has a gateway; leave it to the one on which the machines are to talk to each other</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s endpoint is an address in none of them, or a name, so it does not tell which one that is.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no image</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write its registry, name and version: ghcr.io/tazlab/blog:1.4.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” has no version, and may be another image at the next birth</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is the namespace of something else</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of an application</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no name on the web</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 leads to “%2” already</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing leads people to %1: the castle has no ingress</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Applications reach the cluster through Flux, which is not there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write up to %1 small letters, digits and dashes, a letter first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give the application another name.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write a name, without https:// and without a path.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give each application a name of its own on the web.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing installs the components: the castle has no Flux</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This remote holds a password or token, for everybody to read</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take it out, revoke it, and keep a new one with “castello secret set NAME”; credentials names it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the load balancer in front of the control planes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no host name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write it without https:// and without a port.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Images cannot be tagged with the branch “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take one of letters, digits, dots and dashes: main.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux cannot write new versions to %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write gitops.workloads.remote with ssh://: then the cluster has a key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“cni: cilium” needs a version; write it as versions.cilium</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Until there is an image, an empty web server runs, which answers on port %1 only</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give the image the version that is to run first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add the version: %1:1.4.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing gives the ingress an address, and it waits for one for ever</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write free addresses of a network as components.metallb.pool.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add components.traefik, and free addresses of a network as components.metallb.pool.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take an address of the pool.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be the IPv6 half of %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The network itself has IPv4 addresses, and this one is a /64 or larger, for example fd00:1::/64.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The gateway %1 is not in the network&apos;s IPv6 half</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write the address that your router has there, or nothing where the router tells it by itself.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is the gateway, and %2 gets it, too</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The IPv6 addresses of machines end like their IPv4 ones: give the group another range, or your router another address.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pods are to have IPv6 addresses, and the machines of “%1” have none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write an IPv6 network in networks.%1.ipv6.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give pods IPv4 addresses only</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing says which token opens your DNS</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keep one that may edit the zone with “castello secret set NAME”, and write that name here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” gives no keys for disks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write %1, with which each machine makes the key of its own UUID, or the address of a key server like %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Data disks stay readable under the contract v1.9; raise versions.contract, or encrypt nothing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is more than Kubernetes can give to machines; take a /%2 or a smaller one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no folder within the repository</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write the way to it from the repository&apos;s top: clusters/home.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a name server</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a time server</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a server that the machines use</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a Git server</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the mirror of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the server with the keys of the disks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the registry of “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 belongs to %2, and %3 has it, too; an address can have one use only</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 belongs to %2, and %3 has it, too; that is right only where this server runs on the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 belongs to %2, and %3 reaches over it; no machine has it yet</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take other addresses in “%1”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take other addresses in “%1”, or correct “%2”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8903,133 +9569,6 @@ After: %2</source>
     <name>castello::VmSteps</name>
     <message>
         <source>the task of an interrupted run to end</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it in Proxmox and plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 of %2 is gone; plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 of the castle %2, made by Castello. The next line says whose it is: leave it as it is.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image %1 is not on %2 any more; deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 to appear; the answer to the create call was lost</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 to be unlocked (%2)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not in the castle any more; plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox to say whether VMID %1 is free</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 was created and is not there; look at its task in Proxmox and deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is VM %1 on %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is large enough</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>has %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>runs already</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>runs</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is off</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is gone</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what became of VM %1; an answer was lost</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is not exactly one template %1 on %2; plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 on %2 is no template any more; plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the template of %1 has the disks %2; it must have one, scsi0, with Talos on it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>has no ISO in its drive</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>starts from its disk alone</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the VMID %1 has a VM that the token may not see; deploy again, and %2 gets another one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is gone; disks with its VMID are still there: %1. %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is as the castle says</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>has %n core(s) and %1</source>
-        <translation>
-            <numerusform>has %n core and %1</numerusform>
-            <numerusform>has %n cores and %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the machine to shut down</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox&apos;s HA manager has given VM %1 up after an error and switches it neither on nor off. Have an administrator see why (Datacenter, HA) and run “ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the secrets for %1 are not there; deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9157,91 +9696,6 @@ After: %2</source>
     </message>
 </context>
 <context>
-    <name>castello::YamlPath</name>
-    <message>
-        <source>“%1” is not a path; write keys with dots between them, for example groups.worker.count</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no place “%1” in the document</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
-    <name>castello::YamlReader</name>
-    <message>
-        <source>A key is missing here; write one before the colon</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>An alias cannot be a key; write the key itself</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This alias stands inside the value it refers to; write the value out</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The key “%1” is not text for YAML; put it in quotes: &quot;%1&quot;</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Merging with “&lt;&lt;” is not supported; write the keys out</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A list or a mapping cannot be a key; use a text</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>This is nested deeper than %n level(s); flatten it</source>
-        <translation>
-            <numerusform>This is nested deeper than %n level; flatten it</numerusform>
-            <numerusform>This is nested deeper than %n levels; flatten it</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The key “%1” stands here twice; remove one of them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The aliases unfold to too many values; write fewer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This line is indented by a tab; YAML wants spaces</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This is not valid YAML: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The text is larger than 16 MiB; split it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The YAML cannot be read: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is nothing in the text</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is a second document in the text; remove the line “---” and what follows it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This bracket is never closed; its end is a “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No value can begin with this sign</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::YamlSchema</name>
     <message>
         <source>“%1” is not what its tag !!%2 says; correct one of them</source>
@@ -9255,102 +9709,6 @@ After: %2</source>
 <context>
     <name>castello::cli</name>
     <message>
-        <source>deploy a castle in the lab, from nothing, and show what came of it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>check a castle; nothing is contacted</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>write every file that follows from a castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>show what a deploy would do; exit code 2 when that is something</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make the world as the castle says</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>take away every machine of the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>show what there is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>change one value in a castle file and nothing else in it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>write a castle with an identity of its own, from the sample or from another castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make the operator&apos;s age identity, keep it in the key store and print its recipient</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print the recipient of the operator&apos;s age identity</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>store a secret, read from the terminal or standard input</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>remove a secret from the key store</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>show the lab and what is in it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>end the lab; its world is gone</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>put a VM that is not ours into the lab</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>clone a VM in the lab by hand, with its tags and description</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1. Usage: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>say what to do; “castello help” lists the commands</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no command; “castello help” lists them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--%1 does not belong to this command</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>wrong number of arguments</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the only other provider is “lab”; without --provider the castle&apos;s own are used</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--speed takes a number from 1 to 1000</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 exists; name a file that does not</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9360,70 +9718,6 @@ After: %2</source>
     </message>
     <message>
         <source>The files of %1 lie in %2; secret ones are encrypted for its operators.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kept in %1 as “%2”. Make a copy of that entry in a safe place: whoever loses it loses the castles&apos; secrets. Recipient:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 holds no operator&apos;s identity; “castello identity new” makes one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 (not shown):</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kept in %1 as “%2”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is not in %2 any more.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no VMID; write a number</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab does not run; a rehearsal starts it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab runs, %1 times faster than life; its Proxmox is %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab is empty.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab does not run.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The lab has ended.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) is in the lab.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is a clone of VM %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9457,35 +9751,11 @@ Stopping; what runs is brought to a safe point. Press again to end at once.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 has errors; nothing was done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>nobody is there to ask; nothing was done. Add --yes to go ahead</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Everything on these machines will be lost. Type the castle&apos;s name to go ahead:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Go ahead? Type yes:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>nothing was done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Stopped: %1 steps done, %2 remain. Run the same command again to go on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not finished: %1 steps done, %2 remain. Mend the cause and run the same command again to go on.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>left over: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9505,478 +9775,11 @@ Stopping; what runs is brought to a safe point. Press again to end at once.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing to destroy.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>note: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not created</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>waits for its config</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>not Ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>joining</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle does not ask for it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 on %2: %3 of %4 machines Ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the lab (simulated)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>  not touched: VM %1 (%2) on %3: %4</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 (was %2)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>that would make %1 wrong; nothing was written</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>say what to do with “%1”:
-%2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>simulated machines instead of the castle&apos;s own</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>how much faster than life the lab is: 1 to 1000</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>where secrets are: keychain, environment or file:PATH</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>do not ask</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>plan the destruction</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print for programs</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Castello %1: Talos Linux clusters on Proxmox VE, from one file and back.
-
-Usage: castello [FILE] opens the window, castello COMMAND works without one:
-
-</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>list the Talos images that lie on the castle&apos;s storages</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>delete those that this castle does not use</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>in use by this castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Delete them? Type yes:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No Talos image lies on the castle&apos;s storages; a deploy fetches what it needs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing to delete: no Talos image lies there that this castle does not use.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Other castles that use one of these fetch it again when they need it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>deleted: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print what an administrator runs there to make a token with just the rights needed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>  certificate %1
-  signed by %2, valid until %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>  made out for other names: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>  Proxmox VE %1, %n host(s), as %2</source>
-        <translation>
-            <numerusform>  Proxmox VE %1, %n host, as %2</numerusform>
-            <numerusform>  Proxmox VE %1, %n hosts, as %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A deploy has what it needs there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source># for %1, as root on one of its hosts; the token&apos;s secret is printed once:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 asks for the second factor of %2: six digits, or a recovery key (not shown):</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is a castle, and there is no display to show it on; say what to do with it, for example “castello validate %1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>empty the lab; from now on it plays that release of Proxmox VE</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make a VM that lost its marks, or was made by hand, a machine of the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>let castles send a provider&apos;s credentials to one more server</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) on %3: %4 cores, %5, disks %6</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Its notes, which stay:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>It becomes %1. Its disks stay as they are; what changes:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>  its SMBIOS UUID, its tags, a last line in its notes: whose it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no VMID; Proxmox shows it before the VM&apos;s name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Adopt it? Type yes:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>As before it is for %1 only.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Castles may send “%1” to %2 now.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>warning: %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>where to write: a folder, or the file of a plan</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>do what this plan says, and nothing else, without asking</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the plan cannot be written to %1 (%2); choose another place</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle or the world is not as it was when the plan was made, and more would have to be done; nothing was done. Look at what is planned now, and make the plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print what kubectl needs to reach the cluster, as its administrator: a secret</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>machine config: other values of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the plan %1 was made for another castle file, for this one before it was changed, or for another place (the lab, or your providers); nothing was done. Make the plan again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>    most likely: %1 %2</source>
-        <comment>cause, remedy</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cut a host&apos;s power, for two minutes or so many seconds of the lab&apos;s time; 0 is for good</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no number of seconds; write one, or 0 for good</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is off, and stays so.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is off; it comes back in %n second(s).</source>
-        <translation>
-            <numerusform>%1 is off; it comes back in %n second.</numerusform>
-            <numerusform>%1 is off; it comes back in %n seconds.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>only when its lifetime is over; else do nothing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no lifetime; write one, for example metadata.lifetime: 12h</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not there: there is nothing to destroy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is to live until %2: nothing was done</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>  is to live until %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the machines of %1 do not tell since when they are there; destroy it without --expired</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--role takes one of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>--hours takes a number from 1 to 87600</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what its owner may do: os:admin, os:operator, os:reader, os:etcd:backup</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>how long it is valid; a year if not said</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print what talosctl needs to reach the machines: a secret</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>take over the secrets of a cluster that lives: a secrets.yaml of talosctl, or a control plane&apos;s config</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>error</source>
-        <comment>severity of a rule</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <comment>severity of a rule</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>
-“castello help COMMAND” tells its options, “castello help rules” what a castle is checked for.
-Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
-</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what was read makes no castle; please report it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 exists; name another file with --out</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrote %1 with %n machine(s).</source>
-        <translation>
-            <numerusform>Wrote %1 with %n machine.</numerusform>
-            <numerusform>Wrote %1 with %n machines.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Everything that was read is in it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n thing(s) did not come along; they are listed above.</source>
-        <translation>
-            <numerusform>%n thing did not come along; it is listed above.</numerusform>
-            <numerusform>%n things did not come along; they are listed above.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read; name a secrets.yaml of talosctl</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1. Delete %2, or keep it where nobody else reads it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there are no secrets at %1; the first deploy makes them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make the age identity that the cluster gets, which opens encrypted workloads and nothing else, and print its recipient</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>print the key with which the cluster reads the workloads repository, to be registered there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no workloads repository; set versions.flux and gitops.workloads.remote</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is read without a key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Register this key at %1, to read only; the cluster has its other half:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set secrets.cluster of the castle to this recipient; then the cluster opens what is encrypted for it, and nothing else:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>  Git: %n file(s) of the workloads repository</source>
-        <translation>
-            <numerusform>  Git: %n file of the workloads repository</numerusform>
-            <numerusform>  Git: %n files of the workloads repository</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>        and %n more</source>
-        <translation>
-            <numerusform>        and %n more</numerusform>
-            <numerusform>        and %n more</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Flux: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <comment>a part that Flux brings about</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>  Flux brings about: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>have Flux look at Git now, and wait until everything, or one part such as longhorn, is as it stands there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>have Flux leave everything, or one part, as it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>have Flux go on with what was suspended</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Waiting for %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Register this key at %1, to read and to write; the cluster has its other half:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>show how the cluster differs from the workloads repository, and change nothing; the exit code is 2 when it does</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>as in Git</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9985,109 +9788,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>No longer part of the castle; delete them if you do not need them: %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what to start from: another castle than the sample, or a snapshot of etcd</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>keep what etcd holds beside the castle, encrypted for its operators</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>give a cluster its etcd back that lost more than half of its control planes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n minute(s)</source>
-        <translation>
-            <numerusform>%n minute</numerusform>
-            <numerusform>%n minutes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hour(s)</source>
-        <translation>
-            <numerusform>%n hour</numerusform>
-            <numerusform>%n hours</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n day(s)</source>
-        <translation>
-            <numerusform>%n day</numerusform>
-            <numerusform>%n days</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>etcd has lost its majority for good. It is recovered from the data of %1, the newest there is; they are kept beside the castle first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd has lost its majority for good. It is recovered from %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Lost is everything that was done in the cluster since %1, %2 ago.</source>
-        <comment>time, age</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Lost is everything that was done in the cluster since that file was made.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is wiped but for its config and its data disks, and starts anew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Waiting for the snapshot of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What etcd holds is kept in %1 (%2).</source>
-        <comment>file, size</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>An operator opens it by hand: age -d -i IDENTITY-FILE %1 &gt; etcd.db</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Deleted, since there are newer ones: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Type the castle&apos;s name to go ahead:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” names no token; write USER@REALM!NAME, like %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs pods: copies of volumes that Longhorn has on its system disk are lost. Where a volume has no other, so is the volume.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Volumes on other disks keep their data; Longhorn forgets replicas that are newer.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>If %1 can come back, stop here and start them: then nothing is lost.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -144,73 +144,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::Adoption</name>
     <message>
-        <source>it is a container</source>
-        <translation>è un container</translation>
-    </message>
-    <message>
-        <source>it is a template; clone it and adopt the clone</source>
-        <translation>è un template; clonarlo e adottare il clone</translation>
-    </message>
-    <message>
-        <source>it belongs to another castle (%1); destroy it there</source>
-        <translation>appartiene a un altro castello (%1); distruggerla da lì</translation>
-    </message>
-    <message>
-        <source>it is locked (%1); wait until that has ended</source>
-        <translation>è bloccata (%1); attendere che finisca</translation>
-    </message>
-    <message>
-        <source>it runs; shut it down first</source>
-        <translation>è in funzione; spegnerla prima</translation>
-    </message>
-    <message>
-        <source>it is %1 of this castle already</source>
-        <translation>è già %1 di questo castello</translation>
-    </message>
-    <message>
-        <source>%1 is VM %2 already; take that one away first</source>
-        <translation>%1 è già la VM %2; togliere prima quella</translation>
-    </message>
-    <message>
-        <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
-        <translation>anche un&apos;altra VM porta l&apos;identità di %1, vedi “castello status”; eliminare prima quella</translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) cannot be adopted: %3</source>
-        <translation>La VM %1 (%2) non può essere adottata: %3</translation>
-    </message>
-    <message>
-        <source>the castle has no machine “%1”; it has %2</source>
-        <translation>il castello non ha una macchina “%1”; ha %2</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <comment>a disk</comment>
-        <translation>nessuno</translation>
-    </message>
-    <message>
-        <source>VM %1 is not surely %2 although it was told so; see “castello status”</source>
-        <translation>Non è certo che la VM %1 sia %2, benché le sia stato detto; vedi “castello status”</translation>
-    </message>
-    <message>
-        <source>it could not be read (%1)</source>
-        <translation>non è stato possibile leggerla (%1)</translation>
-    </message>
-    <message>
-        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
-        <translation>i suoi dischi devono essere come dice il castello, e qui non vengono mai toccati (%1: %2, richiesto %3); aggiungerli o ingrandirli a mano</translation>
-    </message>
-    <message>
         <source>VMs at %1 cannot be adopted; deploy the machine anew</source>
         <translation>le VM presso %1 non si possono adottare; creare di nuovo la macchina con un deploy</translation>
-    </message>
-    <message>
-        <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
-        <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggerla a mano</translation>
-    </message>
-    <message>
-        <source>there is no VM %1 in sight; %2</source>
-        <translation>non si vede alcuna VM %1; %2</translation>
     </message>
     <message>
         <source>see that the castle&apos;s credentials may read it</source>
@@ -224,89 +159,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::Age</name>
     <message>
-        <source>there is nobody to encrypt to; name at least one age recipient</source>
-        <translation>non c&apos;è nessuno per cui cifrare; indicare almeno un destinatario age</translation>
-    </message>
-    <message numerus="yes">
-        <source>none of the %n age identities opens the file; ask one of its recipients to add you</source>
-        <translation>
-            <numerusform>la sola identità age disponibile (%n) non apre il file; chiedere a uno dei destinatari di essere aggiunti</numerusform>
-            <numerusform>nessuna delle %n identità age apre il file; chiedere a uno dei destinatari di essere aggiunti</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the passphrase is empty; give one</source>
-        <translation>la passphrase è vuota; inserirne una</translation>
-    </message>
-    <message>
-        <source>the passphrase does not open the file; check it and try again</source>
-        <translation>la passphrase non apre il file; controllarla e riprovare</translation>
-    </message>
-    <message>
         <source>the age file is damaged or was changed (%1); take an undamaged copy from Git or a backup</source>
         <translation>il file age è danneggiato o è stato alterato (%1); prenderne una copia integra da Git o da un backup</translation>
-    </message>
-    <message>
-        <source>this is a private age identity; give the public recipient, which begins with age1</source>
-        <translation>questa è un&apos;identità age privata; indicare il destinatario pubblico, che inizia con age1</translation>
-    </message>
-    <message>
-        <source>SSH keys are not supported as recipients; make an age key with age-keygen</source>
-        <translation>le chiavi SSH non sono supportate come destinatari; creare una chiave age con age-keygen</translation>
-    </message>
-    <message>
-        <source>post-quantum recipients (age1pq1…) are not supported yet; use an X25519 recipient (age1…)</source>
-        <translation>i destinatari post-quantum (age1pq1…) non sono ancora supportati; usare un destinatario X25519 (age1…)</translation>
-    </message>
-    <message>
-        <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
-        <translation>i destinatari hardware (%1…) non sono supportati; usare un destinatario X25519 (age1…)</translation>
-    </message>
-    <message>
-        <source>recipients of the age plugin %1 are not supported; use an X25519 recipient (age1…)</source>
-        <translation>i destinatari del plugin age %1 non sono supportati; usare un destinatario X25519 (age1…)</translation>
-    </message>
-    <message>
-        <source>“%1” is not an age recipient; copy the whole line that begins with age1</source>
-        <translation>“%1” non è un destinatario age; copiare l&apos;intera riga che inizia con age1</translation>
-    </message>
-    <message>
-        <source>post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use an X25519 identity</source>
-        <translation>le identità post-quantum (AGE-SECRET-KEY-PQ-1…) non sono ancora supportate; usare un&apos;identità X25519</translation>
-    </message>
-    <message>
-        <source>identities of age plugins are not supported; use an X25519 identity</source>
-        <translation>le identità dei plugin age non sono supportate; usare un&apos;identità X25519</translation>
-    </message>
-    <message>
-        <source>SSH keys are not supported as identities; make an age key with age-keygen</source>
-        <translation>le chiavi SSH non sono supportate come identità; creare una chiave age con age-keygen</translation>
-    </message>
-    <message>
-        <source>this is a public age recipient; give the identity, which begins with AGE-SECRET-KEY-1</source>
-        <translation>questo è un destinatario age pubblico; indicare l&apos;identità, che inizia con AGE-SECRET-KEY-1</translation>
-    </message>
-    <message>
-        <source>this is not an age identity; copy the whole line that begins with AGE-SECRET-KEY-1</source>
-        <translation>questa non è un&apos;identità age; copiare l&apos;intera riga che inizia con AGE-SECRET-KEY-1</translation>
-    </message>
-    <message>
-        <source>line %1 of the age keys</source>
-        <translation>riga %1 delle chiavi age</translation>
-    </message>
-    <message>
-        <source>there is no age identity in the text; give a line that begins with AGE-SECRET-KEY-1</source>
-        <translation>il testo non contiene identità age; indicare una riga che inizia con AGE-SECRET-KEY-1</translation>
-    </message>
-</context>
-<context>
-    <name>castello::AllFixes</name>
-    <message numerus="yes">
-        <source>Fix %n problem(s)</source>
-        <translation>
-            <numerusform>Correggi %n problema</numerusform>
-            <numerusform>Correggi %n problemi</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -314,17 +168,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Unit</source>
         <translation>Unità</translation>
-    </message>
-</context>
-<context>
-    <name>castello::BundleFile</name>
-    <message>
-        <source>there is no Talos secrets bundle at %1; deploy makes one, or take it from Git</source>
-        <translation>nessun bundle dei segreti Talos in %1; il deploy ne crea uno, oppure prenderlo da Git</translation>
-    </message>
-    <message>
-        <source>the secrets would be encrypted to operators of whom none is you; add your age recipient to secrets.operators of the castle</source>
-        <translation>i segreti verrebbero cifrati per operatori tra i quali manca chi esegue questo comando; aggiungere il proprio destinatario age a secrets.operators del castello</translation>
     </message>
 </context>
 <context>
@@ -422,212 +265,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::CanvasLayout</name>
-    <message>
-        <source>%1 cannot be read; items are placed anew</source>
-        <translation>%1 non si può leggere; gli elementi vengono disposti da capo</translation>
-    </message>
-    <message>
-        <source>%1 is damaged or of another version; items are placed anew, and saving replaces it</source>
-        <translation>%1 è danneggiato o di un&apos;altra versione; gli elementi vengono disposti da capo e il salvataggio lo sostituisce</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written; the castle itself was saved</source>
-        <translation>%1 non si può scrivere; il castello invece è stato salvato</translation>
-    </message>
-</context>
-<context>
-    <name>castello::CanvasScene</name>
-    <message>
-        <source>%1: this castle asks for %2. What the host has is not known yet; Plan or Refresh looks at it.</source>
-        <translation>%1: questo castello richiede %2. Le risorse dell&apos;host non sono ancora note; le rilevano Pianifica o Aggiorna.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>capacity of a host: 12 of 24</comment>
-        <translation>%1 di %2</translation>
-    </message>
-    <message>
-        <source>%1: %2 in all; %3 used by others, %4 by this castle, %5 planned.</source>
-        <translation>%1: %2 in tutto; %3 usati da altri, %4 da questo castello, %5 pianificati.</translation>
-    </message>
-    <message>
-        <source>%L1 GiB</source>
-        <translation>%L1 GiB</translation>
-    </message>
-    <message>
-        <source>%L1 MiB</source>
-        <translation>%L1 MiB</translation>
-    </message>
-    <message>
-        <source>cores</source>
-        <comment>capacity of a host</comment>
-        <translation>core</translation>
-    </message>
-    <message>
-        <source>memory</source>
-        <comment>capacity of a host</comment>
-        <translation>memoria</translation>
-    </message>
-    <message>
-        <source>disk</source>
-        <comment>capacity of a host</comment>
-        <translation>disco</translation>
-    </message>
-    <message>
-        <source>Not placed</source>
-        <translation>Non collocate</translation>
-    </message>
-    <message>
-        <source>Drag these onto a host</source>
-        <translation>Trascinarle su un host</translation>
-    </message>
-    <message>
-        <source>Drop control planes or workers here</source>
-        <translation>Rilasciare qui control plane o worker</translation>
-    </message>
-    <message>
-        <source>no longer in the castle</source>
-        <translation>non più nel castello</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln here</source>
-        <comment>machines of a group on this host</comment>
-        <translation>
-            <numerusform>%Ln qui</numerusform>
-            <numerusform>%Ln qui</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>VM %1</source>
-        <translation>VM %1</translation>
-    </message>
-    <message>
-        <source>no network</source>
-        <translation>nessuna rete</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln core(s) · %1</source>
-        <comment>machine</comment>
-        <translation>
-            <numerusform>%Ln core · %1</numerusform>
-            <numerusform>%Ln core · %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>gateway %1</source>
-        <translation>gateway %1</translation>
-    </message>
-    <message>
-        <source>VIP %1</source>
-        <comment>shared address of the API</comment>
-        <translation>VIP %1</translation>
-    </message>
-    <message>
-        <source>API %1</source>
-        <translation>API %1</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Bilanciatore di carico</translation>
-    </message>
-    <message>
-        <source>Ingress</source>
-        <translation>Ingress</translation>
-    </message>
-    <message>
-        <source>Traefik · %1</source>
-        <translation>Traefik · %1</translation>
-    </message>
-    <message>
-        <source>Certificates</source>
-        <translation>Certificati</translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt, staging</source>
-        <translation>Let’s Encrypt, staging</translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt</source>
-        <translation>Let’s Encrypt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln replica(s)</source>
-        <translation>
-            <numerusform>%Ln replica</numerusform>
-            <numerusform>%Ln repliche</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln machine(s)</source>
-        <translation>
-            <numerusform>%Ln macchina</numerusform>
-            <numerusform>%Ln macchine</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Repository</source>
-        <translation>Repository</translation>
-    </message>
-    <message>
-        <source>workloads</source>
-        <translation>workload</translation>
-    </message>
-    <message>
-        <source>infrastructure</source>
-        <translation>infrastruttura</translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation>Host</translation>
-    </message>
-    <message>
-        <source>on host %1</source>
-        <translation>sull&apos;host %1</translation>
-    </message>
-    <message>
-        <source>on no host</source>
-        <translation>su nessun host</translation>
-    </message>
-    <message>
-        <source>connected to %1</source>
-        <translation>collegata a %1</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>Gruppo</translation>
-    </message>
-    <message>
-        <source>Control plane</source>
-        <translation>Control plane</translation>
-    </message>
-    <message>
-        <source>Worker</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>kind and name of an item</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>Rete</translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation>Endpoint</translation>
-    </message>
-    <message>
-        <source>inside the cluster</source>
-        <translation>dentro il cluster</translation>
-    </message>
-    <message>
-        <source>Application</source>
-        <translation>Applicazione</translation>
-    </message>
-</context>
-<context>
     <name>castello::CanvasView</name>
     <message>
         <source>Canvas</source>
@@ -669,214 +306,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Lay out automatically</source>
         <comment>undo</comment>
         <translation>Disponi automaticamente</translation>
-    </message>
-</context>
-<context>
-    <name>castello::CastleDocument</name>
-    <message>
-        <source>“%1” is not a file; name a castle file</source>
-        <translation>“%1” non è un file; indicare un file di castello</translation>
-    </message>
-    <message>
-        <source>There is no file “%1”; check the name, or make a castle with castello new</source>
-        <translation>Il file “%1” non esiste; controllare il nome o creare un castello con castello new</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read; check its permissions</source>
-        <translation>“%1” non si può leggere; controllarne i permessi</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read to its end</source>
-        <translation>“%1” non si può leggere fino alla fine</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>errore</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>avviso</translation>
-    </message>
-    <message>
-        <source>hint</source>
-        <translation>suggerimento</translation>
-    </message>
-    <message>
-        <source>“%1” is larger than 4 MiB; that is no castle file</source>
-        <translation>“%1” supera 4 MiB; non è un file di castello</translation>
-    </message>
-    <message>
-        <source>“%1” is not a UTF-8 text; save it in UTF-8</source>
-        <translation>“%1” non è un testo UTF-8; salvarlo in UTF-8</translation>
-    </message>
-    <message>
-        <source>The text has changed since “%1”; that step cannot be done</source>
-        <translation>Il testo è cambiato dopo “%1”; questo passo non si può eseguire</translation>
-    </message>
-    <message>
-        <source>“%1” was changed by another program; open it again</source>
-        <translation>“%1” è stato modificato da un altro programma; riaprirlo</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be written; check the permissions of its folder</source>
-        <translation>“%1” non si può scrivere; controllare i permessi della sua cartella</translation>
-    </message>
-    <message>
-        <source>“%1” was not saved and is as it was; check the space on its disk</source>
-        <translation>“%1” non è stato salvato ed è rimasto com&apos;era; controllare lo spazio sul suo disco</translation>
-    </message>
-    <message>
-        <source>“%1” is no text; open a castle file (*.castle.yaml)</source>
-        <translation>“%1” non è un testo; apri un file di castello (*.castle.yaml)</translation>
-    </message>
-    <message>
-        <source>There is no folder “%1”; make it, or save elsewhere</source>
-        <translation>La cartella “%1” non esiste; creala, o salva altrove</translation>
-    </message>
-</context>
-<context>
-    <name>castello::CastleReader</name>
-    <message>
-        <source>“%1” is not a UUID; castello new makes one</source>
-        <translation>“%1” non è un UUID; castello new ne crea uno</translation>
-    </message>
-    <message>
-        <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
-        <translation>“%1” non è un intervallo di VMID; scrivere il primo e l&apos;ultimo, per esempio 420-499</translation>
-    </message>
-    <message>
-        <source>“%1” is no machine of this group; its machines are %2-1, %2-2 and so on</source>
-        <translation>“%1” non è una macchina di questo gruppo; le sue macchine sono %2-1, %2-2 e così via</translation>
-    </message>
-    <message>
-        <source>This castle was written for a newer Castello (%1); update Castello</source>
-        <translation>Questo castello è stato scritto per un Castello più recente (%1); aggiornare Castello</translation>
-    </message>
-    <message>
-        <source>“%1” is not a version of castle documents; write castello/v1</source>
-        <translation>“%1” non è una versione dei documenti di castello; scrivere castello/v1</translation>
-    </message>
-    <message>
-        <source>This document is a “%1”, not a Castle</source>
-        <translation>Questo documento è un “%1”, non un Castle</translation>
-    </message>
-    <message>
-        <source>Known here: %1.</source>
-        <translation>Valori noti qui: %1.</translation>
-    </message>
-    <message>
-        <source>“%1” is empty; write a value or remove the line</source>
-        <translation>“%1” è vuoto; scrivere un valore o eliminare la riga</translation>
-    </message>
-    <message>
-        <source>true or false</source>
-        <translation>true o false</translation>
-    </message>
-    <message>
-        <source>a whole number</source>
-        <translation>un numero intero</translation>
-    </message>
-    <message>
-        <source>“%1” must be from %2 to %3</source>
-        <translation>“%1” deve essere compreso tra %2 e %3</translation>
-    </message>
-    <message>
-        <source>Write %1</source>
-        <translation>Scrivere %1</translation>
-    </message>
-    <message>
-        <source>“%1” is not known for “%2”; write one of: %3</source>
-        <translation>“%1” non è noto per “%2”; scrivere uno tra: %3</translation>
-    </message>
-    <message>
-        <source>The key “%1” is not known here</source>
-        <translation>La chiave “%1” qui non è nota</translation>
-    </message>
-    <message>
-        <source>The key “%1” is not known here: did you mean %2?</source>
-        <translation>La chiave “%1” qui non è nota: si intendeva %2?</translation>
-    </message>
-    <message>
-        <source>The key “%1” is missing</source>
-        <translation>Manca la chiave “%1”</translation>
-    </message>
-    <message>
-        <source>“%1” lacks the key “%2”</source>
-        <translation>In “%1” manca la chiave “%2”</translation>
-    </message>
-    <message>
-        <source>“%1” has no value; write %2 or remove the line</source>
-        <translation>“%1” non ha valore; scrivere %2 o eliminare la riga</translation>
-    </message>
-    <message>
-        <source>“%1” must be %2</source>
-        <translation>“%1” deve essere %2</translation>
-    </message>
-    <message>
-        <source>a mapping, that is keys with values</source>
-        <translation>una mappa, cioè chiavi con valori</translation>
-    </message>
-    <message>
-        <source>a list, for example [a, b]</source>
-        <translation>una lista, per esempio [a, b]</translation>
-    </message>
-    <message>
-        <source>a text</source>
-        <translation>un testo</translation>
-    </message>
-    <message>
-        <source>“%1” must be a text; YAML takes %2 for something else, so put it in quotes</source>
-        <translation>“%1” deve essere un testo; per YAML %2 è un&apos;altra cosa, quindi metterlo tra virgolette</translation>
-    </message>
-    <message>
-        <source>one value</source>
-        <translation>un singolo valore</translation>
-    </message>
-    <message>
-        <source>This patch is no YAML: line %1: %2</source>
-        <translation>Questa modifica non è YAML: riga %1: %2</translation>
-    </message>
-    <message>
-        <source>A patch is a part of a Talos machine config, for example {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</source>
-        <translation>Una modifica è una parte di una configurazione Talos, per esempio {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</translation>
-    </message>
-    <message>
-        <source>“%1” can have only one of vip, address, dns and loadBalancer</source>
-        <translation>“%1” può avere solo uno tra vip, address, dns e loadBalancer</translation>
-    </message>
-    <message>
-        <source>“%1” is not a host; write provider and host, for example home/%2</source>
-        <translation>“%1” non è un host; scrivere provider e host, per esempio home/%2</translation>
-    </message>
-</context>
-<context>
-    <name>castello::CastleSchema</name>
-    <message>
-        <source>The castle&apos;s schema cannot be read; install Castello again</source>
-        <translation>Lo schema del castello non si può leggere; reinstallare Castello</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Certificates</name>
-    <message>
-        <source>Let&apos;s Encrypt gives %1 no more certificates for now: it had too many of late. For tries set components.certManager.issuer to staging; else it is asked again after the time that it names</source>
-        <translation>Let&apos;s Encrypt per ora non dà altri certificati a %1: ne ha avuti troppi di recente. Per le prove imposta components.certManager.issuer su staging; altrimenti viene richiesto di nuovo dopo l&apos;ora che indica</translation>
-    </message>
-    <message>
-        <source>the certificate of %1</source>
-        <translation>il certificato di %1</translation>
-    </message>
-    <message>
-        <source>%1 has no certificate yet, and gets it when the name leads to the ingress, on port 80 as well</source>
-        <translation>%1 non ha ancora un certificato, e lo riceve quando il nome porta all&apos;ingress, anche sulla porta 80</translation>
-    </message>
-    <message>
-        <source>%1 has no certificate yet: %2</source>
-        <translation>%1 non ha ancora un certificato: %2</translation>
-    </message>
-    <message>
-        <source>%1 has no certificate yet, and gets it when the entry in your DNS is seen, which can take some minutes</source>
-        <translation>%1 non ha ancora un certificato, e lo riceve quando la voce nel tuo DNS è visibile, il che può richiedere qualche minuto</translation>
     </message>
 </context>
 <context>
@@ -1087,13 +516,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::DeployedSnapshot</name>
-    <message>
-        <source>%1 cannot be written; the next preview has nothing to compare with</source>
-        <translation>%1 non si può scrivere; la prossima anteprima non avrà nulla con cui fare il confronto</translation>
-    </message>
-</context>
-<context>
     <name>castello::Diagnosis</name>
     <message>
         <source>The host&apos;s processor does not offer virtualisation.</source>
@@ -1264,45 +686,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::DocumentEdit</name>
-    <message>
-        <source>Line %1, column %2: %3</source>
-        <translation>Riga %1, colonna %2: %3</translation>
-    </message>
-    <message>
-        <source>The new value must be YAML on one line, for example 4 or [a, b]</source>
-        <translation>Il nuovo valore deve essere YAML su una sola riga, per esempio 4 o [a, b]</translation>
-    </message>
-    <message>
-        <source>the new value</source>
-        <translation>il nuovo valore</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be changed without touching something else; edit the text by hand</source>
-        <translation>“%1” non si può modificare senza toccare altro; modificare il testo a mano</translation>
-    </message>
-    <message>
-        <source>Set %1</source>
-        <translation>Impostare %1</translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation>Rimuovere %1</translation>
-    </message>
-    <message>
-        <source>There is a “%1” already; choose another name</source>
-        <translation>Esiste già “%1”; scegliere un altro nome</translation>
-    </message>
-    <message>
-        <source>There is no “%1” in the text</source>
-        <translation>Nel testo non c&apos;è “%1”</translation>
-    </message>
-    <message>
-        <source>Rename %1 to %2</source>
-        <translation>Rinomina %1 in %2</translation>
-    </message>
-</context>
-<context>
     <name>castello::DocumentSession</name>
     <message>
         <source>castle</source>
@@ -1387,128 +770,18 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::Duration</name>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
-    <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 here, %2 on real hardware</source>
-        <translation>%1 qui, %2 su hardware reale</translation>
-    </message>
-</context>
-<context>
-    <name>castello::EncryptedFile</name>
-    <message>
-        <source>the file %1 cannot be read; check who owns it and its permissions</source>
-        <translation>il file %1 non si può leggere; controllarne proprietario e permessi</translation>
-    </message>
-    <message>
-        <source>the file %1 cannot be written; check who owns its folder and the permissions</source>
-        <translation>il file %1 non si può scrivere; controllare proprietario e permessi della sua cartella</translation>
-    </message>
-    <message>
-        <source>the file %1 could not be written whole and was left as it was; make room on the disk</source>
-        <translation>il file %1 non si è potuto scrivere per intero ed è rimasto com&apos;era; liberare spazio sul disco</translation>
-    </message>
-    <message>
-        <source>the folder %1 cannot be made; check the permissions of the one above</source>
-        <translation>impossibile creare la cartella %1; controllare i permessi di quella superiore</translation>
-    </message>
-</context>
-<context>
     <name>castello::Engine</name>
     <message>
         <source>a VM that the token may not see</source>
         <translation>una VM che il token non può vedere</translation>
     </message>
     <message>
-        <source>%1 on %2</source>
-        <translation>%1 su %2</translation>
-    </message>
-    <message>
-        <source>VM %1 in the pool %2</source>
-        <translation>VM %1 nel pool %2</translation>
-    </message>
-    <message>
-        <source>the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of this castle; change the address, or remove that VM</source>
-        <translation>l&apos;indirizzo %1 di %2 appartiene alla VM %3 (%4) su %5, che non è di questo castello; cambiare l&apos;indirizzo o rimuovere quella VM</translation>
-    </message>
-    <message>
-        <source>machines of this castle exist and its secrets %1 are not here; restore the file from Git: without it nobody can talk to them, and new secrets would make a second cluster</source>
-        <translation>esistono macchine di questo castello e i suoi segreti %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con loro, e segreti nuovi creerebbero un secondo cluster</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a finding and its remedy</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>the provider is not ready for this castle; nothing was done:
-%1</source>
-        <translation>il provider non è pronto per questo castello; non è stato fatto nulla:
-%1</translation>
-    </message>
-    <message>
-        <source>%1 is protected; set metadata.protected to false first</source>
-        <translation>%1 è protetto; impostare prima metadata.protected su false</translation>
-    </message>
-    <message>
-        <source>the run ended well, yet the world is not as the castle says; see the plan above and deploy again</source>
-        <translation>l&apos;esecuzione è terminata bene, ma il mondo non è come dice il castello; vedere il piano qui sopra e ripetere il deploy</translation>
-    </message>
-    <message>
-        <source>the run ended well, yet something of the castle is there again; see the plan above and destroy again</source>
-        <translation>l&apos;esecuzione è terminata bene, ma qualcosa del castello è di nuovo presente; vedere il piano qui sopra e ripetere la distruzione</translation>
-    </message>
-    <message>
         <source>VM %1 on %2 was destroyed in an interrupted run; disks with its VMID are still there: %3. %4</source>
         <translation>La VM %1 su %2 è stata distrutta in un&apos;esecuzione interrotta; ci sono ancora dischi con il suo VMID: %3. %4</translation>
     </message>
     <message>
-        <source>If another cluster uses the same storage, or the host was set up anew, disks with this VMID may be somebody else&apos;s. Remove them by hand only if no cluster on that storage has a VM with this VMID and nobody needs what is on them.</source>
-        <translation>Se un altro cluster usa lo stesso storage, o l&apos;host è stato reinstallato, i dischi con questo VMID possono essere di qualcun altro. Rimuoverli a mano solo se nessun cluster su quello storage ha una VM con questo VMID e a nessuno serve ciò che contengono.</translation>
-    </message>
-    <message>
-        <source>the machines are gone, but what is listed above is still there.</source>
-        <translation>le macchine non ci sono più, ma ciò che è elencato sopra c&apos;è ancora.</translation>
-    </message>
-    <message>
-        <source>%1; wait until that run is over. If that computer is gone, its word counts until %2</source>
-        <translation>%1; attendere la fine di quell&apos;esecuzione. Se quel computer non c&apos;è più, la sua parola vale fino al %2</translation>
-    </message>
-    <message>
-        <source>%1 has been changing this castle since %2</source>
-        <comment>person and computer, time</comment>
-        <translation>%1 sta modificando questo castello dal %2</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>annullato</translation>
-    </message>
-    <message>
         <source>an interrupted run was to make VM %1 on %2, and there is one that the token may not see. If it is locked it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there</source>
         <translation>un’esecuzione interrotta doveva creare la VM %1 su %2, e lì ce n’è una che il token non può vedere. Se è bloccata è un residuo: far eseguire lì a un amministratore qm unlock %1 e qm destroy %1</translation>
-    </message>
-    <message>
-        <source>VM %1 is on its way to another host</source>
-        <translation>la VM %1 sta migrando su un altro host</translation>
-    </message>
-    <message>
-        <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
-        <translation>%1 è in funzione, ma il suo host %2 è tagliato fuori dagli altri; fare in modo che l’host li raggiunga di nuovo</translation>
     </message>
 </context>
 <context>
@@ -1519,180 +792,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::EngineJobs</name>
-    <message>
-        <source>the lab does not run, and its secrets are gone with it: deploy to it first</source>
-        <translation>il lab non è in esecuzione e i suoi segreti sono scomparsi con esso: eseguirvi prima un deploy</translation>
-    </message>
-    <message>
-        <source>was done meanwhile</source>
-        <translation>è stato fatto nel frattempo</translation>
-    </message>
-</context>
-<context>
     <name>castello::EnvironmentKeyStore</name>
-    <message>
-        <source>secrets of the environment cannot be changed from here; set %1 where Castello is started</source>
-        <translation>i segreti dell&apos;ambiente non si possono modificare da qui; impostare %1 dove viene avviato Castello</translation>
-    </message>
-    <message>
-        <source>the environment</source>
-        <translation>l&apos;ambiente</translation>
-    </message>
     <message>
         <source>set the environment variable %1</source>
         <translation>impostare la variabile d&apos;ambiente %1</translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdBackups</name>
-    <message>
-        <source>etcd cannot be backed up into the folder %1; check who owns it, its permissions and whether its disk is full or mounted read-only</source>
-        <translation>non si può salvare etcd nella cartella %1; controllare a chi appartiene, i permessi, e se il disco è pieno o montato in sola lettura</translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdFile</name>
-    <message>
-        <source>the snapshot %1 cannot be read</source>
-        <translation>lo snapshot %1 non si può leggere</translation>
-    </message>
-    <message>
-        <source>%1 holds no whole snapshot of etcd; name another one</source>
-        <translation>%1 non contiene uno snapshot completo di etcd; indicarne un altro</translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdKeeping</name>
-    <message>
-        <source>there are no secrets at %1; the first deploy makes them</source>
-        <translation>non ci sono segreti in %1; li crea il primo deploy</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>annullato</translation>
-    </message>
-    <message>
-        <source>not a healthy voter of etcd</source>
-        <translation>non è un membro votante di etcd in buona salute</translation>
-    </message>
-    <message>
-        <source>no control plane could give a snapshot of etcd; “castello status” shows how they are. If more than half of them are lost for good, “castello recover” is for that</source>
-        <translation>nessun control plane ha potuto dare uno snapshot di etcd; “castello status” mostra come stanno. Se più della metà è persa per sempre, serve “castello recover”</translation>
-    </message>
-</context>
-<context>
-    <name>castello::EtcdSteps</name>
-    <message>
-        <source>etcd had been bootstrapped</source>
-        <translation>il bootstrap di etcd era già stato eseguito</translation>
-    </message>
-    <message>
-        <source>time to be synced and the container runtime to be healthy</source>
-        <translation>in attesa che l&apos;ora sia sincronizzata e il container runtime sia integro</translation>
-    </message>
-    <message>
-        <source>etcd begins on %1</source>
-        <translation>etcd parte su %1</translation>
-    </message>
-    <message>
-        <source>etcd to have %1 as a voting member</source>
-        <translation>in attesa che %1 sia membro votante di etcd</translation>
-    </message>
-    <message>
-        <source>is one of %1 etcd members</source>
-        <translation>è membro di etcd (membri: %1)</translation>
-    </message>
-    <message>
-        <source>%1 to leave etcd</source>
-        <translation>in attesa che %1 lasci etcd</translation>
-    </message>
-    <message>
-        <source>has left etcd; %1 members remain</source>
-        <translation>ha lasciato etcd; membri rimasti: %1</translation>
-    </message>
-    <message>
-        <source>no other control plane answers; nothing was removed</source>
-        <translation>nessun altro control plane risponde; non è stato rimosso nulla</translation>
-    </message>
-    <message>
-        <source>%1 to say whether it has etcd data</source>
-        <translation>che %1 dica se ha dati di etcd</translation>
-    </message>
-    <message>
-        <source>etcd to be well on %1</source>
-        <translation>in attesa che etcd stia bene su %1</translation>
-    </message>
-    <message>
-        <source>etcd to come from %1</source>
-        <translation>in attesa di etcd da %1</translation>
-    </message>
-    <message>
-        <source>etcd is kept in %1, %2</source>
-        <comment>file, size</comment>
-        <translation>etcd è salvato in %1, %2</translation>
-    </message>
-    <message>
-        <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
-        <translation>un recupero di etcd è stato iniziato e non è finito; eseguire di nuovo “castello recover FILE”, poi il deploy</translation>
-    </message>
-    <message>
-        <source>a majority of etcd&apos;s members; %1 has its data</source>
-        <translation>in attesa di una maggioranza dei membri di etcd; %1 ne ha i dati</translation>
-    </message>
-    <message>
-        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
-        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo riporta; per iniziare un cluster nuovo e vuoto, distruggere il castello ed eseguire di nuovo il deploy</translation>
-    </message>
-    <message>
-        <source>%1 has data of an etcd that the others are no members of: it was away while that was recovered. Take it out of the castle (absent: true) and deploy, then put it back and deploy again: it is made anew</source>
-        <translation>%1 ha dati di un etcd di cui gli altri non sono membri: era assente mentre veniva recuperato. Toglierla dal castello (absent: true) ed eseguire il deploy, poi rimetterla e ripetere il deploy: viene ricreata</translation>
-    </message>
-</context>
-<context>
-    <name>castello::FieldChange</name>
-    <message>
-        <source>yes</source>
-        <translation>sì</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>no</translation>
-    </message>
-    <message>
-        <source>“%1” does not fit here. %2</source>
-        <translation>“%1” non va bene qui. %2</translation>
-    </message>
-    <message>
-        <source>That looks like a secret; secrets never stand in a castle file</source>
-        <translation>Sembra un segreto; i segreti non vanno mai in un file di castello</translation>
-    </message>
-    <message>
-        <source>The text cannot be read now; correct it in the text view first</source>
-        <translation>Il testo ora non si può leggere; correggerlo prima nella vista del testo</translation>
-    </message>
-    <message>
-        <source>This must not be empty</source>
-        <translation>Questo campo non può essere vuoto</translation>
-    </message>
-    <message>
-        <source>Set %1 of %2 to %3</source>
-        <comment>undo</comment>
-        <translation>Imposta %1 di %2 su %3</translation>
-    </message>
-    <message>
-        <source>Reset %1 of %2</source>
-        <comment>undo</comment>
-        <translation>Reimposta %1 di %2</translation>
-    </message>
-    <message>
-        <source>“%1” does not fit here. Write it like %2.</source>
-        <comment>value, examples</comment>
-        <translation>“%1” non va bene qui. Scrivere come %2.</translation>
-    </message>
-    <message>
-        <source>Write names with their values: name=value, name=value</source>
-        <translation>Scrivere i nomi con i loro valori: nome=valore, nome=valore</translation>
     </message>
 </context>
 <context>
@@ -1971,29 +1074,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::FileWriter</name>
-    <message>
-        <source>the folder %1 cannot be made; check its permissions and the free space</source>
-        <translation>impossibile creare la cartella %1; controllarne i permessi e lo spazio libero</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written; check its permissions and the free space</source>
-        <translation>%1 non si può scrivere; controllarne i permessi e lo spazio libero</translation>
-    </message>
-    <message>
-        <source>%1 is not YAML: a mistake of Castello</source>
-        <translation>%1 non è YAML: un errore di Castello</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Files</name>
-    <message>
-        <source>Give the castle an identity</source>
-        <comment>undo</comment>
-        <translation>Assegna un&apos;identità al castello</translation>
-    </message>
-</context>
-<context>
     <name>castello::FindBar</name>
     <message>
         <source>Find</source>
@@ -2142,230 +1222,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::FluxComparison</name>
-    <message>
-        <source>nothing</source>
-        <comment>a value that is not there</comment>
-        <translation>nulla</translation>
-    </message>
-    <message>
-        <source>something else</source>
-        <translation>qualcos&apos;altro</translation>
-    </message>
-    <message>
-        <source>%1 is %2, in Git %3</source>
-        <translation>%1 è %2, in Git %3</translation>
-    </message>
-    <message>
-        <source>%1 is not there</source>
-        <translation>%1 non c&apos;è</translation>
-    </message>
-    <message>
-        <source>%1 is refused: %2</source>
-        <translation>%1 viene rifiutato: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>e %n altro</numerusform>
-            <numerusform>e altri %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is no longer in Git</source>
-        <translation>%1 non è più in Git</translation>
-    </message>
-    <message>
-        <source>not compared: %1</source>
-        <translation>non confrontato: %1</translation>
-    </message>
-    <message>
-        <source>%1 is not as in Git</source>
-        <translation>%1 non è come in Git</translation>
-    </message>
-    <message>
-        <source>it does not read the workloads repository</source>
-        <translation>non legge il repository dei workload</translation>
-    </message>
-    <message>
-        <source>it uses %1</source>
-        <translation>usa %1</translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxControl</name>
-    <message>
-        <source>Flux brings about nothing on this cluster; deploy the castle first</source>
-        <translation>Flux non porta nulla su questo cluster; fai prima il deploy del castello</translation>
-    </message>
-    <message>
-        <source>Flux has no part “%1”; there are: %2</source>
-        <translation>Flux non ha una parte “%1”; ci sono: %2</translation>
-    </message>
-    <message>
-        <source>%1 has no cluster yet: the first deploy makes it</source>
-        <translation>%1 non ha ancora un cluster: lo crea il primo deploy</translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxKeys</name>
-    <message>
-        <source>this computer does not know the server of %1, and Flux must be told whom to trust; connect to it once with ssh, compare the fingerprint, and try again</source>
-        <translation>questo computer non conosce il server di %1, e Flux deve sapere di chi fidarsi; collegati una volta con ssh, confronta l’impronta e riprova</translation>
-    </message>
-    <message>
-        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2; take that file from Git, or make a new identity with “castello identity cluster”</source>
-        <translation>l’identità age di %1, che serve al cluster per leggere i workload cifrati, non è in %2; prendi quel file da Git, o crea una nuova identità con “castello identity cluster”</translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxState</name>
-    <message>
-        <source>line %1: %2</source>
-        <translation>riga %1: %2</translation>
-    </message>
-    <message>
-        <source>the workloads repository could not be read: %1</source>
-        <translation>non è stato possibile leggere il repository dei workload: %1</translation>
-    </message>
-    <message>
-        <source>Flux could not be looked at: %1</source>
-        <translation>non è stato possibile guardare Flux: %1</translation>
-    </message>
-    <message>
-        <source>rests: somebody told Flux to leave it as it is</source>
-        <translation>in pausa: qualcuno ha detto a Flux di lasciarla com&apos;è</translation>
-    </message>
-</context>
-<context>
-    <name>castello::FluxSteps</name>
-    <message>
-        <source>this deploy key to be registered at the repository&apos;s server, to read only: %1</source>
-        <translation>che questa chiave di deploy sia registrata sul server del repository, in sola lettura: %1</translation>
-    </message>
-    <message>
-        <source>Flux to read the repository</source>
-        <translation>che Flux legga il repository</translation>
-    </message>
-    <message>
-        <source>Flux to read the repository: %1</source>
-        <translation>che Flux legga il repository: %1</translation>
-    </message>
-    <message>
-        <source>Flux cannot open an encrypted file of the workloads repository: it was encrypted for other keys than the cluster&apos;s. Encrypt it for secrets.cluster as well, push it, and deploy again</source>
-        <translation>Flux non riesce ad aprire un file cifrato del repository dei workload: è stato cifrato per chiavi diverse da quella del cluster. Cifralo anche per secrets.cluster, fai push e distribuisci di nuovo</translation>
-    </message>
-    <message>
-        <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
-        <translation>Flux non riesce a leggere un file del repository dei workload; correggilo, fai push e distribuisci di nuovo</translation>
-    </message>
-    <message>
-        <source>%1 to be read</source>
-        <translation>che %1 sia letto</translation>
-    </message>
-    <message>
-        <source>%1 has everything</source>
-        <translation>%1 ha già tutto</translation>
-    </message>
-    <message>
-        <source>%1 to take the changes</source>
-        <translation>che %1 accetti le modifiche</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s) changed in %1</source>
-        <translation>
-            <numerusform>%n file modificato in %1</numerusform>
-            <numerusform>%n file modificati in %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Flux&apos;s own objects</source>
-        <translation>gli oggetti di Flux</translation>
-    </message>
-    <message>
-        <source>the API to take %1</source>
-        <translation>che l’API accetti %1</translation>
-    </message>
-    <message>
-        <source>%1 to run</source>
-        <translation>che %1 sia in funzione</translation>
-    </message>
-    <message>
-        <source>%1 runs</source>
-        <translation>%1 è in funzione</translation>
-    </message>
-    <message>
-        <source>reads %1</source>
-        <translation>legge %1</translation>
-    </message>
-    <message>
-        <source>Flux to begin with it</source>
-        <translation>che Flux inizi</translation>
-    </message>
-    <message>
-        <source>is not in Git: somebody took it out</source>
-        <translation>non è in Git: qualcuno l’ha tolto</translation>
-    </message>
-    <message>
-        <source>is ready</source>
-        <translation>è pronto</translation>
-    </message>
-    <message>
-        <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
-        <translation>il repository dei workload non è aperto a tutti, e con https:// il cluster non ne ha la chiave; scrivere gitops.workloads.remote con ssh:// e rifare il deploy</translation>
-    </message>
-    <message>
-        <source>Flux was told to leave the repository unread; “castello flux resume” lets it read again</source>
-        <translation>A Flux è stato detto di non leggere il repository; “castello flux resume” lo fa leggere di nuovo</translation>
-    </message>
-    <message>
-        <source>this deploy key to be registered at the repository&apos;s server, to read and to write: %1</source>
-        <translation>la registrazione di questa deploy key presso il server del repository, in lettura e scrittura: %1</translation>
-    </message>
-    <message>
-        <source>%1 needs %2, which Flux was told to leave as it is; “castello flux resume” lets it go on</source>
-        <translation>%1 ha bisogno di %2, che a Flux è stato detto di lasciare com&apos;è; “castello flux resume” la fa proseguire</translation>
-    </message>
-    <message numerus="yes">
-        <source>reads %1; has %n certificate(s) of the last cluster</source>
-        <translation>
-            <numerusform>legge %1; ha %n certificato dell&apos;ultimo cluster</numerusform>
-            <numerusform>legge %1; ha %n certificati dell&apos;ultimo cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Flux to let go of %1</source>
-        <translation>in attesa che Flux lasci andare %1</translation>
-    </message>
-    <message>
-        <source>the workloads repository still asks for Longhorn, in lines that somebody changed: take %1 out there, and deploy again. Nothing was removed</source>
-        <translation>il repository dei workload chiede ancora Longhorn, in righe che qualcuno ha modificato: togliere lì %1 e ripetere il deploy. Non è stato rimosso nulla</translation>
-    </message>
-    <message>
-        <source>Longhorn to be uninstalled: %1</source>
-        <translation>in attesa che Longhorn sia disinstallato: %1</translation>
-    </message>
-    <message>
-        <source>Longhorn to be uninstalled</source>
-        <translation>in attesa che Longhorn sia disinstallato</translation>
-    </message>
-    <message>
-        <source>is uninstalled</source>
-        <translation>è disinstallato</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Generate</name>
-    <message>
-        <source>%1 has no secrets yet: the first deploy makes them</source>
-        <translation>%1 non ha ancora segreti: li crea il primo deploy</translation>
-    </message>
-    <message>
-        <source>%1 has no cluster yet: the first deploy makes it</source>
-        <translation>%1 non ha ancora un cluster: lo crea il primo deploy</translation>
-    </message>
-</context>
-<context>
     <name>castello::Gestures</name>
     <message>
         <source>A host stands by itself; drop it on the background</source>
@@ -2416,13 +1272,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Duplicate %1</source>
         <translation>Duplica %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>“%1” has no room for %n more machine(s); make it larger, or take addresses from something else</source>
-        <translation>
-            <numerusform>“%1” non ha posto per %n macchina in più; ingrandirla, o liberare indirizzi occupati da altro</numerusform>
-            <numerusform>“%1” non ha posto per %n macchine in più; ingrandirla, o liberare indirizzi occupati da altro</numerusform>
-        </translation>
     </message>
     <message>
         <source>It is there already; there can be one</source>
@@ -2550,76 +1399,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::Git</name>
     <message>
-        <source>the copy of the repository in %1 cannot be used; delete that folder, and see that there is room on the disk</source>
-        <translation>la copia del repository in %1 non è utilizzabile; elimina quella cartella e controlla che ci sia spazio sul disco</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>annullato</translation>
-    </message>
-    <message>
-        <source>%1 does not let us in; load a key that may into the ssh-agent (ssh-add), or register yours there</source>
-        <translation>%1 non ci lascia entrare; carica nell’ssh-agent una chiave autorizzata (ssh-add), o registra lì la tua</translation>
-    </message>
-    <message>
-        <source>this computer does not know the server of %1; connect to it once with ssh, compare the fingerprint, and try again</source>
-        <translation>questo computer non conosce il server di %1; collegati una volta con ssh, confronta l’impronta e riprova</translation>
-    </message>
-    <message>
-        <source>somebody changed %1 meanwhile; try again</source>
-        <translation>qualcuno ha modificato %1 nel frattempo; riprova</translation>
-    </message>
-    <message>
-        <source>there is no repository %1, or we may not see it; make an empty one there, or correct gitops in the castle</source>
-        <translation>non c’è nessun repository %1, o non possiamo vederlo; creane uno vuoto, o correggi gitops nel castello</translation>
-    </message>
-    <message>
-        <source>%1 does not take the change; see what protects the branch %2 there</source>
-        <translation>%1 non accetta la modifica; controlla che cosa protegge lì il ramo %2</translation>
-    </message>
-    <message>
-        <source>%1 cannot be reached; check the address and this computer&apos;s network</source>
-        <translation>%1 non è raggiungibile; controlla l’indirizzo e la rete di questo computer</translation>
-    </message>
-    <message>
         <source>%1 holds secrets and must be encrypted before it goes into Git</source>
         <translation>%1 contiene segreti e va cifrato prima di andare in Git</translation>
-    </message>
-    <message>
-        <source>this computer does not trust the certificate of %1; if it is your server&apos;s own, add its authority to those of the system</source>
-        <translation>questo computer non si fida del certificato di %1; se è quello del proprio server, aggiungere la sua autorità a quelle del sistema</translation>
-    </message>
-    <message>
-        <source>the repository in %1 cannot be used; see what “git status” says there</source>
-        <translation>il repository in %1 non si può usare; vedere che cosa vi dice “git status”</translation>
-    </message>
-    <message>
-        <source>%1 is not on the branch “%2”, where the castle&apos;s files are to be kept; check that branch out, or correct gitops.infrastructure.branch</source>
-        <translation>%1 non è sul branch “%2”, dove vanno conservati i file del castello; passare a quel branch, oppure correggere gitops.infrastructure.branch</translation>
-    </message>
-    <message>
-        <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
-        <translation>%1 ha commit che mancano a %2; prenderli lì (git pull) e riprovare</translation>
-    </message>
-    <message>
-        <source>%1 has files already, and %2 is no clone of it; clone it, and move the castle&apos;s files into the clone</source>
-        <translation>%1 contiene già dei file, e %2 non ne è un clone; clonarlo e spostare i file del castello nel clone</translation>
-    </message>
-    <message>
-        <source>%1 does not let us in; keep a token that may with “castello secret set NAME”, and name it in the castle as the repository&apos;s credentials</source>
-        <translation>%1 non ci lascia entrare; conservare un token autorizzato con “castello secret set NOME” e indicarlo nel castello come credentials del repository</translation>
-    </message>
-    <message>
-        <source>the castle lies in the repository %1, which is no clone of %2; correct gitops.infrastructure.remote, or move the castle&apos;s files</source>
-        <translation>il castello si trova nel repository %1, che non è un clone di %2; correggere gitops.infrastructure.remote, oppure spostare i file del castello</translation>
-    </message>
-    <message>
-        <source>Git is told to ignore %1, without which nobody else can reach the castle; take it out of .gitignore, or gitops.infrastructure out of the castle</source>
-        <translation>a Git è stato detto di ignorare %1, senza il quale nessun altro può raggiungere il castello; toglierlo da .gitignore, oppure togliere gitops.infrastructure dal castello</translation>
-    </message>
-    <message>
-        <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
-        <translation>a Git è stato detto di modificare %1 lungo la strada (.gitattributes, filter=%2), cosa che Castello non sa fare; togliere gitops.infrastructure dal castello e fare da sé il commit dei suoi file</translation>
     </message>
 </context>
 <context>
@@ -2739,67 +1520,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::Http</name>
     <message>
-        <source>A line break or control character stands in a request or its credentials; enter them again without it.</source>
-        <translation>La richiesta o le sue credenziali contengono un&apos;interruzione di riga o un carattere di controllo; inserirle di nuovo senza.</translation>
-    </message>
-    <message>
-        <source>“%1” is no address that can be used; write it as https://HOST or https://HOST:PORT.</source>
-        <translation>“%1” non è un indirizzo utilizzabile; scriverlo come https://HOST o https://HOST:PORT.</translation>
-    </message>
-    <message>
-        <source>The request to %1 was cancelled.</source>
-        <translation>La richiesta a %1 è stata annullata.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 could not be reached within %n second(s); check the address and that the server runs.</source>
-        <translation>
-            <numerusform>%1 non è raggiungibile entro %n secondo; controllare l&apos;indirizzo e che il server sia attivo.</numerusform>
-            <numerusform>%1 non è raggiungibile entro %n secondi; controllare l&apos;indirizzo e che il server sia attivo.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
-        <translation>%1, porta %2, non è raggiungibile; controllare l&apos;indirizzo e che il server sia attivo.</translation>
-    </message>
-    <message>
-        <source>%1 took the request, but its answer was lost; whether it was done has to be looked up.</source>
-        <translation>%1 ha accettato la richiesta, ma la risposta è andata persa; occorre verificare se è stata eseguita.</translation>
-    </message>
-    <message numerus="yes">
-        <source>no answer within %n second(s)</source>
-        <translation>
-            <numerusform>nessuna risposta entro %n secondo</numerusform>
-            <numerusform>nessuna risposta entro %n secondi</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 did not answer within %n second(s).</source>
-        <translation>
-            <numerusform>%1 non ha risposto entro %n secondo.</numerusform>
-            <numerusform>%1 non ha risposto entro %n secondi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 broke the connection off before it had answered.</source>
-        <translation>%1 ha interrotto la connessione prima di rispondere.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read.</source>
-        <translation>Impossibile leggere %1.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written.</source>
-        <translation>Impossibile scrivere %1.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written; is the disk full?</source>
-        <translation>Impossibile scrivere %1; il disco è pieno?</translation>
-    </message>
-    <message>
-        <source>%1 did not take the whole of %2; it may lack room, or we the right to put a file there.</source>
-        <translation>%1 non ha accettato %2 per intero; forse manca spazio, o il diritto di mettervi un file.</translation>
-    </message>
-    <message>
         <source>%1 sends us in a circle; try again later.</source>
         <translation>%1 ci manda in tondo; riprova più tardi.</translation>
     </message>
@@ -2833,104 +1553,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>There is no age identity in %1 yet: connecting to %2 makes one.</source>
         <translation>Qui non c&apos;è ancora un&apos;identità age (%1): la crea il collegamento a %2.</translation>
-    </message>
-</context>
-<context>
-    <name>castello::ImageFactory</name>
-    <message>
-        <source>The image factory %1 refuses the schematic; check the system extensions and kernel arguments.</source>
-        <translation>L&apos;Image Factory %1 rifiuta lo schematic; controllare le estensioni di sistema e gli argomenti del kernel.</translation>
-    </message>
-    <message>
-        <source>The image factory %1 did not register the schematic; try again later.</source>
-        <translation>L&apos;Image Factory %1 non ha registrato lo schematic; riprovare più tardi.</translation>
-    </message>
-    <message>
-        <source>The image factory %1 makes another image of the schematic than was planned; use a factory without a login.</source>
-        <translation>L&apos;Image Factory %1 ricava dallo schematic un&apos;immagine diversa da quella pianificata; usare una factory senza login.</translation>
-    </message>
-    <message>
-        <source>The image factory %1 knows no such image; check the Talos version.</source>
-        <translation>L&apos;Image Factory %1 non conosce questa immagine; controllare la versione di Talos.</translation>
-    </message>
-    <message>
-        <source>The image factory %1 cannot make the image now; try again later.</source>
-        <translation>L&apos;Image Factory %1 non può creare l&apos;immagine adesso; riprovare più tardi.</translation>
-    </message>
-    <message>
-        <source>The image factory %1 does not say which versions it has; try again later.</source>
-        <translation>La Image Factory %1 non dice quali versioni ha; riprova più tardi.</translation>
-    </message>
-    <message>
-        <source>The image factory %1 does not hand out the image; try again later.</source>
-        <translation>La image factory %1 non fornisce l&apos;immagine; riprovare più tardi.</translation>
-    </message>
-</context>
-<context>
-    <name>castello::ImageSteps</name>
-    <message>
-        <source>the Image Factory to know the schematic</source>
-        <translation>in attesa che l&apos;Image Factory conosca lo schematic</translation>
-    </message>
-    <message>
-        <source>the Image Factory to build the image</source>
-        <translation>in attesa che l&apos;Image Factory crei l&apos;immagine</translation>
-    </message>
-    <message>
-        <source>lies on %1</source>
-        <translation>si trova su %1</translation>
-    </message>
-    <message>
-        <source>%1 to download the image</source>
-        <translation>in attesa che %1 scarichi l&apos;immagine</translation>
-    </message>
-    <message>
-        <source>the download ended well and the image is not on %1; look at the task in Proxmox</source>
-        <translation>il download è terminato bene ma l&apos;immagine non è su %1; controllare il task in Proxmox</translation>
-    </message>
-    <message>
-        <source>this computer to download the image: %1 %</source>
-        <translation>che questo computer scarichi l&apos;immagine: %1 %</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>impossibile scrivere %1</translation>
-    </message>
-    <message>
-        <source>this computer to download the image for another host</source>
-        <translation>che questo computer scarichi l&apos;immagine per un altro host</translation>
-    </message>
-    <message>
-        <source>the folder %1 cannot be made</source>
-        <translation>impossibile creare la cartella %1</translation>
-    </message>
-    <message>
-        <source>a task on %1 that brings an image</source>
-        <translation>un&apos;operazione su %1 che porta un&apos;immagine</translation>
-    </message>
-    <message>
-        <source>what became of the image; an answer was lost</source>
-        <translation>di sapere che ne è dell&apos;immagine; una risposta è andata persa</translation>
-    </message>
-    <message>
-        <source>the image to be sent to %1: %2 %</source>
-        <translation>l&apos;invio dell&apos;immagine a %1: %2 %</translation>
-    </message>
-    <message>
-        <source>another way: %1 cannot reach the Image Factory</source>
-        <translation>un&apos;altra via: %1 non raggiunge la Image Factory</translation>
-    </message>
-    <message>
-        <source>the image is still being copied to %1; deploy again when it is there</source>
-        <translation>l’immagine si sta ancora copiando su %1; ripetere il deploy quando è arrivata</translation>
-    </message>
-    <message>
-        <source>the image to be copied to %1</source>
-        <translation>in attesa che l’immagine sia copiata su %1</translation>
-    </message>
-    <message>
-        <source>half of the image lies on %1, left by a copy that was broken off; remove %2 there and deploy again</source>
-        <translation>su %1 c’è mezza immagine, lasciata da una copia interrotta; eliminare lì %2 e ripetere il deploy</translation>
     </message>
 </context>
 <context>
@@ -3178,257 +1800,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::Importing</name>
-    <message>
-        <source>Choose at least one host</source>
-        <translation>Scegliere almeno un host</translation>
-    </message>
-    <message>
-        <source>Name the resource pool for the machines</source>
-        <translation>Indicare il pool di risorse per le macchine</translation>
-    </message>
-    <message>
-        <source>Choose a storage for the disks and one for the images</source>
-        <translation>Scegliere un archivio per i dischi e uno per le immagini</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be a provider&apos;s name; take letters, digits and hyphens</source>
-        <translation>“%1” non può essere il nome di un provider; usare lettere, cifre e trattini</translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %n host(s) of %1</source>
-        <translation>
-            <numerusform>Importa %n host di %1</numerusform>
-            <numerusform>Importa %n host di %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>castello::Infrastructure</name>
-    <message>
-        <source>the castle&apos;s files cannot be kept in Git: %1</source>
-        <translation>i file del castello non si possono conservare in Git: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n commit(s) of yours</source>
-        <translation>
-            <numerusform>%n commit di chi usa questo computer</numerusform>
-            <numerusform>%n commit di chi usa questo computer</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 gets: %2</source>
-        <translation>%1 riceve: %2</translation>
-    </message>
-</context>
-<context>
-    <name>castello::InspectorFacts</name>
-    <message>
-        <source>does not answer</source>
-        <translation>non risponde</translation>
-    </message>
-    <message>
-        <source>waits for its config</source>
-        <translation>attende la sua configurazione</translation>
-    </message>
-    <message>
-        <source>%1 · ready</source>
-        <translation>%1 · pronta</translation>
-    </message>
-    <message>
-        <source>%1 · not ready yet</source>
-        <translation>%1 · non ancora pronta</translation>
-    </message>
-    <message>
-        <source>%1 · running</source>
-        <translation>%1 · in funzione</translation>
-    </message>
-    <message>
-        <source>%1 · switched off</source>
-        <translation>%1 · spenta</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Stato</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>Ruolo</translation>
-    </message>
-    <message>
-        <source>Control plane</source>
-        <translation>Control plane</translation>
-    </message>
-    <message>
-        <source>Worker</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>Address, %1</source>
-        <translation>Indirizzo, %1</translation>
-    </message>
-    <message>
-        <source>MAC, %1</source>
-        <translation>MAC, %1</translation>
-    </message>
-    <message>
-        <source>VM</source>
-        <translation>VM</translation>
-    </message>
-    <message>
-        <source>Talos</source>
-        <translation>Talos</translation>
-    </message>
-    <message>
-        <source>Identity</source>
-        <translation>Identità</translation>
-    </message>
-    <message>
-        <source>Machines</source>
-        <translation>Macchine</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n drawn here</source>
-        <comment>machines</comment>
-        <translation>
-            <numerusform>%n disegnata qui</numerusform>
-            <numerusform>%n disegnate qui</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 in use</source>
-        <translation>%1 di %2 in uso</translation>
-    </message>
-    <message>
-        <source>Cores</source>
-        <translation>Core</translation>
-    </message>
-    <message>
-        <source>Memory</source>
-        <translation>Memoria</translation>
-    </message>
-    <message>
-        <source>Disk</source>
-        <translation>Disco</translation>
-    </message>
-    <message>
-        <source>%1, from before it was renamed</source>
-        <translation>%1, precedente al cambio di nome</translation>
-    </message>
-    <message>
-        <source>none yet; “Save as” gives one</source>
-        <translation>ancora nessuna; “Salva come” ne assegna una</translation>
-    </message>
-    <message>
-        <source>%1, since %2</source>
-        <comment>what a provider is at, and a time</comment>
-        <translation>%1, dalle %2</translation>
-    </message>
-    <message>
-        <source>Not as drawn</source>
-        <translation>Diverso dal disegno</translation>
-    </message>
-    <message>
-        <source>Patched by the cluster</source>
-        <translation>Modificato dal cluster</translation>
-    </message>
-    <message>
-        <source>Patched by the group</source>
-        <translation>Modificato dal gruppo</translation>
-    </message>
-    <message>
-        <source>Patched by itself</source>
-        <translation>Modificato da sé</translation>
-    </message>
-    <message>
-        <source>Flux says</source>
-        <translation>Flux dice</translation>
-    </message>
-    <message>
-        <source>Provider now</source>
-        <translation>Il provider ora</translation>
-    </message>
-    <message>
-        <source>none yet</source>
-        <translation>ancora nessuna</translation>
-    </message>
-    <message>
-        <source>none yet; %1 %2 if that is free</source>
-        <translation>ancora nessuna; %1 %2 se libero</translation>
-    </message>
-</context>
-<context>
-    <name>castello::InspectorForm</name>
-    <message>
-        <source>Name</source>
-        <translation>Nome</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>a field and the network or disk that it is of</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>group %1</source>
-        <translation>gruppo %1</translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation>Host</translation>
-    </message>
-    <message>
-        <source>Provider %1</source>
-        <translation>Provider %1</translation>
-    </message>
-    <message>
-        <source>Machines are called after it: NAME-1, NAME-2. A new name keeps the machines and their addresses; their host names change.</source>
-        <translation>Le macchine ne prendono il nome: NOME-1, NOME-2. Con un nome nuovo le macchine e i loro indirizzi restano; cambiano i nomi host.</translation>
-    </message>
-    <message>
-        <source>What groups and providers call this network.</source>
-        <translation>Il nome con cui gruppi e provider indicano questa rete.</translation>
-    </message>
-    <message>
-        <source>What groups call this provider: NAME/HOST.</source>
-        <translation>Il nome con cui i gruppi indicano questo provider: NOME/HOST.</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>Versione</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n items</source>
-        <translation>
-            <numerusform>%n elemento</numerusform>
-            <numerusform>%n elementi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Selection</source>
-        <translation>Selezione</translation>
-    </message>
-    <message>
-        <source>What is changed here is changed in all of them.</source>
-        <translation>Ciò che si modifica qui viene modificato in tutti.</translation>
-    </message>
-    <message>
-        <source>Items of different kinds have no fields in common.</source>
-        <translation>Elementi di tipo diverso non hanno campi in comune.</translation>
-    </message>
-    <message>
-        <source>Its namespace on the cluster too. Under a new name it is another application, which does not see what the old one stored.</source>
-        <translation>Anche il suo namespace sul cluster. Con un nome nuovo è un’altra applicazione, che non vede quello che la vecchia ha salvato.</translation>
-    </message>
-    <message>
-        <source>%1 that machines live on.</source>
-        <translation>%1 su cui stanno le macchine.</translation>
-    </message>
-    <message>
-        <source>The host’s name in %1. Another name means another host: machines that were made on the old one move.</source>
-        <translation>Il nome dell&apos;host in %1. Un altro nome indica un altro host: le macchine create su quello vecchio vengono spostate.</translation>
-    </message>
-</context>
-<context>
     <name>castello::InspectorPanel</name>
     <message>
         <source>D&amp;uplicate</source>
@@ -3489,33 +1860,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>the journal in %1 cannot be written, so nothing more is started; make room there, or make the folder writable, and run again</source>
         <translation>il journal in %1 non si può scrivere, quindi non viene avviato altro; liberare spazio o rendere scrivibile la cartella, poi eseguire di nuovo</translation>
     </message>
-    <message>
-        <source>the folder %1 cannot be made; make its parent writable</source>
-        <translation>impossibile creare la cartella %1; rendere scrivibile la cartella superiore</translation>
-    </message>
-    <message>
-        <source>nothing can be written in %1; make room there, or make the folder writable, and run again</source>
-        <translation>impossibile scrivere in %1; liberare spazio o rendere scrivibile la cartella, poi eseguire di nuovo</translation>
-    </message>
-    <message>
-        <source>another run of this castle is in progress since %1 (process %2); wait for it, or end it</source>
-        <translation>un&apos;altra esecuzione di questo castello è in corso dal %1 (processo %2); attenderne la fine o terminarla</translation>
-    </message>
-</context>
-<context>
-    <name>castello::KeptLogins</name>
-    <message>
-        <source>%1 has no entry “%2”; %3</source>
-        <translation>%1 non ha una voce “%2”; %3</translation>
-    </message>
-    <message>
-        <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
-        <translation>“%1” in %2 è conservato per %3, quindi non è stato inviato a %4, indicato dal castello. Se anche quello è un tuo server, eseguire: castello secret allow %5 https://%4</translation>
-    </message>
-    <message>
-        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
-        <translation>“%1” non è mai stato usato; fare prima un piano, poi sarà conservato per %2</translation>
-    </message>
 </context>
 <context>
     <name>castello::KeyStore</name>
@@ -3529,28 +1873,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>“%1” is no key store; there are keychain, environment and file:PATH</source>
         <translation>“%1” non è un archivio delle chiavi; esistono keychain, environment e file:PERCORSO</translation>
-    </message>
-</context>
-<context>
-    <name>castello::KeychainKeyStore</name>
-    <message>
-        <source>the system keychain refused; unlock it and allow Castello to use it</source>
-        <translation>il portachiavi di sistema ha rifiutato; sbloccarlo e consentire a Castello di usarlo</translation>
-    </message>
-    <message numerus="yes">
-        <source>the system keychain did not answer within %n minute(s); unlock it and try again</source>
-        <translation>
-            <numerusform>il portachiavi di sistema non ha risposto entro %n minuto; sbloccarlo e riprovare</numerusform>
-            <numerusform>il portachiavi di sistema non ha risposto entro %n minuti; sbloccarlo e riprovare</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the system keychain</source>
-        <translation>il portachiavi di sistema</translation>
-    </message>
-    <message>
-        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys file:PATH</source>
-        <translation>il portachiavi di sistema non è utilizzabile; accedere a un desktop con un portachiavi attivo (gnome-keyring, KWallet), o tenere i segreti in un file con passphrase: --keys file:PATH</translation>
     </message>
 </context>
 <context>
@@ -3574,131 +1896,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Only you can read it. Try it: kubectl --kubeconfig %1 get nodes</source>
         <translation>Solo tu puoi leggerlo. Per provarlo: kubectl --kubeconfig %1 get nodes</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Kubernetes</name>
-    <message>
-        <source>The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again from a control plane.</source>
-        <translation>Il kubeconfig non è utilizzabile: “%1” manca o è errato; scaricarlo di nuovo da un control plane.</translation>
-    </message>
-    <message>
-        <source>line %1</source>
-        <translation>riga %1</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 is not ready yet; wait and try again.</source>
-        <translation>L&apos;API Kubernetes su %1 non è ancora pronta; attendere e riprovare.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pod(s) still run on %1; see what holds them, then try again.</source>
-        <translation>
-            <numerusform>%n pod è ancora in esecuzione su %1; verificare che cosa lo trattiene, poi riprovare.</numerusform>
-            <numerusform>%n pod sono ancora in esecuzione su %1; verificare che cosa li trattiene, poi riprovare.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.</source>
-        <translation>L&apos;API Kubernetes su %1 non lo consente; scaricare un nuovo kubeconfig.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 does not have this object.</source>
-        <translation>L&apos;API Kubernetes su %1 non ha questo oggetto.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 cannot do this now; wait and try again.</source>
-        <translation>L&apos;API Kubernetes su %1 non può farlo adesso; attendere e riprovare.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 does not accept this request.</source>
-        <translation>L&apos;API Kubernetes su %1 non accetta questa richiesta.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 is not ready to answer; wait and try again.</source>
-        <translation>L&apos;API Kubernetes su %1 non è pronta a rispondere; attendere e riprovare.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 did not say whether it was done; look before repeating it.</source>
-        <translation>L&apos;API Kubernetes su %1 non ha detto se l&apos;operazione è stata eseguita; verificare prima di ripeterla.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 failed; its own words follow.</source>
-        <translation>L&apos;API Kubernetes su %1 ha fallito; segue il suo messaggio.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API gave an answer that is no JSON; check that the endpoint is a Kubernetes API.</source>
-        <translation>L&apos;API Kubernetes ha dato una risposta che non è JSON; controllare che l&apos;endpoint sia un&apos;API Kubernetes.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API at %1 knows no objects of the kind %2.</source>
-        <translation>L’API Kubernetes su %1 non conosce oggetti di tipo %2.</translation>
-    </message>
-</context>
-<context>
-    <name>castello::KubernetesSteps</name>
-    <message>
-        <source>a control plane to hand out the kubeconfig</source>
-        <translation>in attesa che un control plane consegni il kubeconfig</translation>
-    </message>
-    <message>
-        <source>kept encrypted in %1</source>
-        <translation>conservato cifrato in %1</translation>
-    </message>
-    <message>
-        <source>the Kubernetes API to be ready at %1</source>
-        <translation>in attesa che l&apos;API Kubernetes sia pronta su %1</translation>
-    </message>
-    <message>
-        <source>answers at %1</source>
-        <translation>risponde su %1</translation>
-    </message>
-    <message>
-        <source>the Kubernetes node to be Ready</source>
-        <translation>in attesa che il nodo Kubernetes sia Ready</translation>
-    </message>
-    <message>
-        <source>is Ready</source>
-        <translation>è Ready</translation>
-    </message>
-    <message>
-        <source>is no Kubernetes node any more</source>
-        <translation>non è più un nodo Kubernetes</translation>
-    </message>
-    <message>
-        <source>%1 pods to leave</source>
-        <translation>in attesa che i pod escano (rimasti: %1)</translation>
-    </message>
-    <message>
-        <source>%1 to be allowed to leave: %2</source>
-        <translation>in attesa che %1 possa uscire: %2</translation>
-    </message>
-    <message>
-        <source>is empty</source>
-        <translation>è vuoto</translation>
-    </message>
-    <message>
-        <source>the Kubernetes node to be deleted</source>
-        <translation>in attesa che il nodo Kubernetes sia eliminato</translation>
-    </message>
-    <message>
-        <source>the Kubernetes API to answer</source>
-        <translation>in attesa che l’API di Kubernetes risponda</translation>
-    </message>
-    <message>
-        <source>the machine to say how it is</source>
-        <translation>in attesa che la macchina dica come sta</translation>
-    </message>
-    <message>
-        <source>stays cordoned, as somebody left it</source>
-        <translation>resta in cordon, come qualcuno l’ha lasciata</translation>
-    </message>
-    <message>
-        <source>takes pods</source>
-        <translation>accetta pod</translation>
-    </message>
-    <message>
-        <source>takes pods again</source>
-        <translation>accetta di nuovo pod</translation>
     </message>
 </context>
 <context>
@@ -3742,14 +1939,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>The lab cannot open its control socket %1.</source>
         <translation>Il lab non può aprire il suo socket di controllo %1.</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Legend</name>
-    <message>
-        <source>%1 %2</source>
-        <comment>how many machines are in a state: 3 running</comment>
-        <translation>%2: %1</translation>
     </message>
 </context>
 <context>
@@ -3807,64 +1996,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>different</source>
         <translation>valori diversi</translation>
-    </message>
-</context>
-<context>
-    <name>castello::LiveState</name>
-    <message>
-        <source>drawn</source>
-        <comment>state of a machine</comment>
-        <translation>solo disegnata</translation>
-    </message>
-    <message>
-        <source>to be created</source>
-        <comment>state of a machine</comment>
-        <translation>da creare</translation>
-    </message>
-    <message>
-        <source>to be changed</source>
-        <comment>state of a machine</comment>
-        <translation>da modificare</translation>
-    </message>
-    <message>
-        <source>to be destroyed</source>
-        <comment>state of a machine</comment>
-        <translation>da distruggere</translation>
-    </message>
-    <message>
-        <source>being worked on</source>
-        <comment>state of a machine</comment>
-        <translation>in lavorazione</translation>
-    </message>
-    <message>
-        <source>not ready</source>
-        <comment>state of a machine</comment>
-        <translation>non pronta</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <comment>state of a machine</comment>
-        <translation>in funzione</translation>
-    </message>
-    <message>
-        <source>drifted</source>
-        <comment>state of a machine</comment>
-        <translation>divergente</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <comment>state of a machine</comment>
-        <translation>in errore</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <comment>state of a machine</comment>
-        <translation>ferma</translation>
-    </message>
-    <message>
-        <source>gone</source>
-        <comment>state of a machine</comment>
-        <translation>rimossa</translation>
     </message>
 </context>
 <context>
@@ -3939,47 +2070,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::Longhorn</name>
-    <message>
-        <source>no volume</source>
-        <translation>nessun volume</translation>
-    </message>
-</context>
-<context>
     <name>castello::MacAddress</name>
     <message>
         <source>“%1” is not the hardware address of a network card; write six pairs of hexadecimal digits, for example BC:24:11:00:01:55</source>
         <translation>“%1” non è l&apos;indirizzo hardware di una scheda di rete; scrivere sei coppie di cifre esadecimali, per esempio BC:24:11:00:01:55</translation>
-    </message>
-</context>
-<context>
-    <name>castello::MachineIdentity</name>
-    <message>
-        <source>another machine answers at %1: its SMBIOS UUID is %2, not %3. Free the address, then deploy again</source>
-        <translation>a %1 risponde un&apos;altra macchina: il suo UUID SMBIOS è %2, non %3. Liberare l&apos;indirizzo, poi ripetere il deploy</translation>
-    </message>
-    <message>
-        <source>%1 has no network card with the planned address %2; destroy and deploy it again</source>
-        <translation>%1 non ha una scheda di rete con l&apos;indirizzo pianificato %2; distruggere la macchina e ripetere il deploy</translation>
-    </message>
-    <message>
-        <source>%1 has no disk of %2 as planned; destroy and deploy it again</source>
-        <translation>%1 non ha un disco da %2 come pianificato; distruggere la macchina e ripetere il deploy</translation>
-    </message>
-</context>
-<context>
-    <name>castello::MachineReadiness</name>
-    <message>
-        <source>all services of the machine to run</source>
-        <translation>in attesa che tutti i servizi della macchina funzionino</translation>
-    </message>
-    <message>
-        <source>the iSCSI service to run</source>
-        <translation>in attesa che il servizio iSCSI sia in esecuzione</translation>
-    </message>
-    <message>
-        <source>the volume %1 to be ready</source>
-        <translation>in attesa che il volume %1 sia pronto</translation>
     </message>
 </context>
 <context>
@@ -4132,46 +2226,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
-    <name>castello::Menus</name>
-    <message>
-        <source>&amp;File</source>
-        <translation>&amp;File</translation>
-    </message>
-    <message>
-        <source>Open r&amp;ecent</source>
-        <translation>Apri r&amp;ecenti</translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation>&amp;Modifica</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>&amp;Visualizza</translation>
-    </message>
-    <message>
-        <source>&amp;Castle</source>
-        <translation>&amp;Castello</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <comment>menu</comment>
-        <translation>&amp;Esecuzione</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>&amp;Aiuto</translation>
-    </message>
-    <message>
-        <source>&amp;Go to</source>
-        <translation>&amp;Vai a</translation>
-    </message>
-    <message>
-        <source>&amp;Theme</source>
-        <translation>&amp;Tema</translation>
-    </message>
-</context>
-<context>
     <name>castello::MessageBar</name>
     <message>
         <source>Put this message away</source>
@@ -4259,106 +2313,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::OpenSite</name>
     <message>
-        <source>%1 has no id, so its machines could not be told from other castles&apos;. “castello new FILE --from THIS” writes a copy with an id; or rehearse this one with --provider lab</source>
-        <translation>%1 non ha un id, quindi le sue macchine non si distinguerebbero da quelle di altri castelli. “castello new FILE --from THIS” ne scrive una copia con un id; oppure provare questo con --provider lab</translation>
-    </message>
-    <message>
-        <source>%1 is an example; write the address of your repository into the castle</source>
-        <translation>%1 è un esempio; scrivere nel castello l&apos;indirizzo del proprio repository</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>annullato</translation>
-    </message>
-    <message>
         <source>the lab does not play %1, so this castle cannot be rehearsed</source>
         <translation>il laboratorio non simula %1, quindi questo castello non si può provare</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Outline</name>
-    <message>
-        <source>%1 ×%2</source>
-        <comment>a group and how many machines it has</comment>
-        <translation>%1 ×%2</translation>
-    </message>
-    <message>
-        <source>VIP</source>
-        <comment>shared address of the control planes</comment>
-        <translation>VIP</translation>
-    </message>
-    <message>
-        <source>Endpoint</source>
-        <translation>Endpoint</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n replica(s)</source>
-        <translation>
-            <numerusform>%n replica</numerusform>
-            <numerusform>%n repliche</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Load balancer</translation>
-    </message>
-    <message>
-        <source>production</source>
-        <comment>issuer of certificates</comment>
-        <translation>produzione</translation>
-    </message>
-    <message>
-        <source>staging</source>
-        <comment>issuer of certificates</comment>
-        <translation>staging</translation>
-    </message>
-    <message>
-        <source>has errors</source>
-        <translation>contiene errori</translation>
-    </message>
-    <message>
-        <source>has warnings</source>
-        <translation>contiene avvisi</translation>
-    </message>
-    <message>
-        <source>has hints</source>
-        <translation>contiene suggerimenti</translation>
-    </message>
-    <message>
-        <source>Castle %1</source>
-        <translation>Castello %1</translation>
-    </message>
-    <message>
-        <source>Provider %1</source>
-        <translation>Provider %1</translation>
-    </message>
-    <message>
-        <source>Host %1</source>
-        <translation>Host %1</translation>
-    </message>
-    <message>
-        <source>Group %1</source>
-        <translation>Gruppo %1</translation>
-    </message>
-    <message>
-        <source>Control plane %1</source>
-        <translation>Control plane %1</translation>
-    </message>
-    <message>
-        <source>Worker %1</source>
-        <translation>Worker %1</translation>
-    </message>
-    <message>
-        <source>Network %1</source>
-        <translation>Rete %1</translation>
-    </message>
-    <message>
-        <source>Repository %1</source>
-        <translation>Repository %1</translation>
-    </message>
-    <message>
-        <source>Application %1</source>
-        <translation>Applicazione %1</translation>
     </message>
 </context>
 <context>
@@ -4393,144 +2349,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Outline of the castle</source>
         <translation>Struttura del castello</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Ownership</name>
-    <message>
-        <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
-        <translation>il suo UUID SMBIOS non è quello nella sua descrizione, come in un clone fatto a mano; rimuovendo la nostra riga dalla descrizione e il nostro tag, la VM diventa di chi l&apos;ha clonata</translation>
-    </message>
-    <message>
-        <source>it was made a template</source>
-        <translation>è stata trasformata in un template</translation>
-    </message>
-    <message>
-        <source>a deploy cloned it and was interrupted, and the journal that knows it is not on this computer; deploy there again, or delete it</source>
-        <translation>una distribuzione l’ha clonata ed è stata interrotta, e il giornale che la conosce non è su questo computer; ripeti lì la distribuzione, o eliminala</translation>
-    </message>
-    <message>
-        <source>a deploy cloned it and was interrupted, and since then it was used or copied; delete the copy, or all of them</source>
-        <translation>una distribuzione l’ha clonata ed è stata interrotta, e da allora è stata usata o copiata; elimina la copia, o tutte</translation>
-    </message>
-    <message>
-        <source>it could not be read (%1)</source>
-        <translation>non è stato possibile leggerla (%1)</translation>
-    </message>
-    <message>
-        <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
-        <translation>un&apos;altra VM con lo stesso nome non è leggibile, e potrebbe essere la stessa macchina; verificare che il suo host risponda</translation>
-    </message>
-    <message>
-        <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
-        <translation>porta il nostro tag, ma la sua descrizione non termina con la nostra riga; “castello adopt” la riscrive</translation>
-    </message>
-    <message>
-        <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
-        <translation>ha l&apos;UUID SMBIOS di una delle nostre macchine e nient&apos;altro di nostro; “castello adopt” la rende quella macchina</translation>
-    </message>
-    <message>
-        <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
-        <translation>il nostro tag è stato tolto; “castello adopt” lo rimette, oppure togliere la nostra riga dalla descrizione</translation>
-    </message>
-    <message>
-        <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
-        <translation>la VM %1 ha lo stesso UUID SMBIOS, come capita con un backup ripristinato; eliminare una delle due</translation>
-    </message>
-    <message>
-        <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
-        <translation>ha i tag di una delle nostre macchine e nessun deploy l&apos;ha creata, come in una copia fatta a mano; rimuovendo questi tag, la VM diventa di chi l&apos;ha copiata</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Palette</name>
-    <message>
-        <source>Host</source>
-        <translation>Host</translation>
-    </message>
-    <message>
-        <source>Control planes</source>
-        <translation>Control plane</translation>
-    </message>
-    <message>
-        <source>Three machines that run Kubernetes itself; the cluster bears the loss of one.</source>
-        <translation>Tre macchine che eseguono Kubernetes stesso; il cluster sopporta la perdita di una.</translation>
-    </message>
-    <message>
-        <source>Workers</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>Machines that run your applications. Change how many they are at any time.</source>
-        <translation>Macchine che eseguono le applicazioni. Il loro numero si può cambiare in qualsiasi momento.</translation>
-    </message>
-    <message>
-        <source>Network</source>
-        <translation>Rete</translation>
-    </message>
-    <message>
-        <source>Longhorn</source>
-        <translation>Longhorn</translation>
-    </message>
-    <message>
-        <source>Storage that keeps copies of every volume on several machines.</source>
-        <translation>Storage che tiene copie di ogni volume su più macchine.</translation>
-    </message>
-    <message>
-        <source>Load balancer</source>
-        <translation>Load balancer</translation>
-    </message>
-    <message>
-        <source>MetalLB: gives services addresses of your network.</source>
-        <translation>MetalLB: assegna ai servizi indirizzi della propria rete.</translation>
-    </message>
-    <message>
-        <source>Ingress</source>
-        <translation>Ingress</translation>
-    </message>
-    <message>
-        <source>Traefik: leads web addresses to applications.</source>
-        <translation>Traefik: instrada gli indirizzi web verso le applicazioni.</translation>
-    </message>
-    <message>
-        <source>Certificates</source>
-        <translation>Certificati</translation>
-    </message>
-    <message>
-        <source>cert-manager: gets certificates from Let&apos;s Encrypt and renews them.</source>
-        <translation>cert-manager: ottiene i certificati da Let&apos;s Encrypt e li rinnova.</translation>
-    </message>
-    <message>
-        <source>Flux</source>
-        <translation>Flux</translation>
-    </message>
-    <message>
-        <source>Keeps the cluster as your Git repository says.</source>
-        <translation>Mantiene il cluster come descritto nel repository Git.</translation>
-    </message>
-    <message>
-        <source>Repository</source>
-        <translation>Repository</translation>
-    </message>
-    <message>
-        <source>A Git repository: for the castle&apos;s own files, and for what Flux reads.</source>
-        <translation>Un repository Git: per i file del castello e per ciò che legge Flux.</translation>
-    </message>
-    <message>
-        <source>Application</source>
-        <translation>Applicazione</translation>
-    </message>
-    <message>
-        <source>Something of your own from an image: a blog, a shop.</source>
-        <translation>Qualcosa di tuo da un’immagine: un blog, un negozio.</translation>
-    </message>
-    <message>
-        <source>%1 that machines live on.</source>
-        <translation>%1 su cui stanno le macchine.</translation>
-    </message>
-    <message>
-        <source>Addresses for machines, and how they reach the outside.</source>
-        <translation>Gli indirizzi delle macchine, e come raggiungono l&apos;esterno.</translation>
     </message>
 </context>
 <context>
@@ -4593,32 +2411,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
 </context>
 <context>
-    <name>castello::PartFile</name>
-    <message>
-        <source>%1 is being written by somebody else; wait until that is over</source>
-        <translation>qualcun altro sta scrivendo %1; attendere che finisca</translation>
-    </message>
-    <message>
-        <source>nothing can be written into the folder %1; check who owns it, its permissions and whether its disk is mounted read-only</source>
-        <translation>non si può scrivere nulla nella cartella %1; controllare a chi appartiene, i permessi, e se il disco è montato in sola lettura</translation>
-    </message>
-    <message>
-        <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
-        <translation>%1 non si è potuto scrivere per intero, e non ne è rimasto nulla; fare spazio su quel disco</translation>
-    </message>
-</context>
-<context>
-    <name>castello::PassphraseKeyStore</name>
-    <message>
-        <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
-        <translation>%1 non contiene i segreti di Castello; spostarlo altrove per iniziarne uno nuovo</translation>
-    </message>
-    <message>
-        <source>the passphrase file %1</source>
-        <translation>il file protetto da passphrase %1</translation>
-    </message>
-</context>
-<context>
     <name>castello::PassphrasePrompt</name>
     <message>
         <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
@@ -4627,33 +2419,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>no passphrase was given</source>
         <translation>non è stata inserita alcuna passphrase</translation>
-    </message>
-</context>
-<context>
-    <name>castello::PatchFile</name>
-    <message>
-        <source>There is no patch “%1” beside the castle that could be read</source>
-        <translation>Accanto al castello non c’è una modifica “%1” che si possa leggere</translation>
-    </message>
-    <message>
-        <source>“%1” is larger than 1 MiB; that is no patch</source>
-        <translation>“%1” supera 1 MiB; non è una modifica</translation>
-    </message>
-    <message>
-        <source>“%1” is no YAML: line %2: %3</source>
-        <translation>“%1” non è YAML: riga %2: %3</translation>
-    </message>
-    <message>
-        <source>“%1” is no part of a Talos machine config</source>
-        <translation>“%1” non è parte di una configurazione Talos</translation>
-    </message>
-    <message>
-        <source>Save the castle first: “%1” is looked for beside it</source>
-        <translation>Prima salva il castello: “%1” viene cercato accanto a esso</translation>
-    </message>
-    <message>
-        <source>Line %1 of “%2” seems to hold a secret in clear; take it out</source>
-        <translation>La riga %1 di “%2” sembra contenere un segreto in chiaro; toglilo</translation>
     </message>
 </context>
 <context>
@@ -4780,31 +2545,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
 <context>
     <name>castello::PlanRows</name>
     <message>
-        <source>create</source>
-        <comment>action of a plan</comment>
-        <translation>creare</translation>
-    </message>
-    <message>
-        <source>change</source>
-        <comment>action of a plan</comment>
-        <translation>modificare</translation>
-    </message>
-    <message>
-        <source>replace</source>
-        <comment>action of a plan</comment>
-        <translation>sostituire</translation>
-    </message>
-    <message>
-        <source>destroy</source>
-        <comment>action of a plan</comment>
-        <translation>distruggere</translation>
-    </message>
-    <message>
-        <source>no change</source>
-        <comment>action of a plan</comment>
-        <translation>nessuna modifica</translation>
-    </message>
-    <message>
         <source>host</source>
         <translation>host</translation>
     </message>
@@ -4829,10 +2569,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>pronta</translation>
     </message>
     <message>
-        <source>data disk %1</source>
-        <translation>disco dati %1</translation>
-    </message>
-    <message>
         <source>on</source>
         <translation>accesa</translation>
     </message>
@@ -4847,64 +2583,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>no</source>
         <translation>no</translation>
-    </message>
-    <message>
-        <source>was %1</source>
-        <translation>era %1</translation>
-    </message>
-    <message>
-        <source>%1 on %2, %3 cores, %4</source>
-        <translation>%1 su %2, %3 core, %4</translation>
-    </message>
-    <message>
-        <source>VM %1 · %2</source>
-        <translation>VM %1 · %2</translation>
-    </message>
-    <message>
-        <source>why</source>
-        <comment>reason of a change in the plan</comment>
-        <translation>motivo</translation>
-    </message>
-    <message>
-        <source>lost for good</source>
-        <comment>data in the plan</comment>
-        <translation>perso per sempre</translation>
-    </message>
-    <message>
-        <source>secrets of %1</source>
-        <translation>segreti di %1</translation>
-    </message>
-    <message>
-        <source>made once, kept encrypted beside the castle</source>
-        <translation>creati una sola volta, conservati cifrati accanto al castello</translation>
-    </message>
-    <message>
-        <source>Talos image</source>
-        <translation>immagine Talos</translation>
-    </message>
-    <message>
-        <source>on %1; shared, so it stays after a destroy</source>
-        <translation>su %1; è condivisa, quindi resta dopo una distruzione</translation>
-    </message>
-    <message>
-        <source>Kubernetes cluster</source>
-        <translation>cluster Kubernetes</translation>
-    </message>
-    <message>
-        <source>bootstrapped once, on %1</source>
-        <translation>bootstrap eseguito una sola volta, su %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n machine(s)</source>
-        <translation>
-            <numerusform>%n macchina</numerusform>
-            <numerusform>%n macchine</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>note</source>
-        <comment>line of a plan</comment>
-        <translation>nota</translation>
     </message>
     <message>
         <source>template</source>
@@ -4930,51 +2608,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <source>new</source>
         <translation>nuova</translation>
     </message>
-    <message>
-        <source>new</source>
-        <comment>file of a repository</comment>
-        <translation>nuovo</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <comment>file of a repository</comment>
-        <translation>modificato</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <comment>file of a repository</comment>
-        <translation>eliminato</translation>
-    </message>
-    <message>
-        <source>workloads repository</source>
-        <translation>repository dei workload</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s) in Git</source>
-        <translation>
-            <numerusform>%n file in Git</numerusform>
-            <numerusform>%n file in Git</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>runs on the cluster and makes of it what Git says</source>
-        <translation>gira sul cluster e ne fa quello che dice Git</translation>
-    </message>
-    <message>
-        <source>is read first</source>
-        <translation>prima viene letto</translation>
-    </message>
-    <message>
-        <source>workloads</source>
-        <translation>workload</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n part(s) that Flux brings about</source>
-        <translation>
-            <numerusform>%n parte realizzata da Flux</numerusform>
-            <numerusform>%n parti realizzate da Flux</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>castello::PlanRunner</name>
@@ -4993,62 +2626,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>il castello viene distrutto</translation>
     </message>
     <message>
-        <source>the castle has no control plane; ask for at least one, or destroy the castle to take everything away</source>
-        <translation>il castello non ha control plane; chiederne almeno uno, o distruggere il castello per eliminare tutto</translation>
-    </message>
-    <message>
-        <source>VM %1 may be %2, but is not surely ours, so that neither is touched; settle what the note says about it, or remove it</source>
-        <translation>la VM %1 potrebbe essere %2, ma non è certo che sia nostra, quindi nessuna delle due viene toccata; risolvere quanto dice la nota al riguardo, o rimuoverla</translation>
-    </message>
-    <message>
-        <source>the castle does not ask for it any more</source>
-        <translation>il castello non la richiede più</translation>
-    </message>
-    <message>
-        <source>the VMs of this castle carry the name “%1”, but its file says “%2”; write the old name again, or give the castle an id of its own</source>
-        <translation>le VM di questo castello portano il nome “%1”, ma il suo file dice “%2”; ripristinare il vecchio nome, o dare al castello un id proprio</translation>
-    </message>
-    <message>
-        <source>VM %1 is left alone: %2</source>
-        <translation>la VM %1 viene lasciata stare: %2</translation>
-    </message>
-    <message>
-        <source>VM %1 is locked by its host (%2); what is to be done to it fails until that ends</source>
-        <translation>la VM %1 è bloccata dal suo host (%2); quanto va fatto su di essa fallisce finché il blocco non termina</translation>
-    </message>
-    <message>
-        <source>VM %1 is not ours and stays</source>
-        <translation>la VM %1 non è nostra e resta</translation>
-    </message>
-    <message>
-        <source>%1 is on %2, the castle says %3; it stays where it is</source>
-        <translation>%1 si trova su %2, il castello dice %3; resta dov&apos;è</translation>
-    </message>
-    <message>
-        <source>VMID %1 is taken, so %2 gets %3</source>
-        <translation>il VMID %1 è occupato, quindi %2 riceve %3</translation>
-    </message>
-    <message>
-        <source>%1 does not answer, so it goes without being drained</source>
-        <translation>%1 non risponde, quindi esce senza drain</translation>
-    </message>
-    <message>
-        <source>etcd does not answer, so that control plane %1 cannot leave it; start the control planes first, or destroy the castle</source>
-        <translation>etcd non risponde, quindi il control plane %1 non può lasciarlo; avviare prima i control plane, o distruggere il castello</translation>
-    </message>
-    <message>
-        <source>without control plane %1 only %2 of %3 etcd members would answer, which is no majority; bring the other control planes up first, or destroy the castle</source>
-        <translation>senza il control plane %1 risponderebbero solo %2 membri etcd su %3, che non sono la maggioranza; riportare prima in funzione gli altri control plane, o distruggere il castello</translation>
-    </message>
-    <message>
-        <source>everything on disk %1 (%2)</source>
-        <translation>tutto ciò che è sul disco %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Kubernetes node %1 has no machine any more and is deleted</source>
-        <translation>il nodo Kubernetes %1 non ha più una macchina e viene eliminato</translation>
-    </message>
-    <message>
         <source>every VMID from %1 to %2 is taken, so there is none for %3; make “vmids” of group “%4” larger</source>
         <translation>tutti i VMID da %1 a %2 sono occupati, quindi non ce n&apos;è per %3; ampliare “vmids” del gruppo “%4”</translation>
     </message>
@@ -5057,143 +2634,12 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>La VM %1 su %2 non è leggibile e potrebbe essere di questo castello, quindi resta; verificare che il suo host risponda e ripetere la distruzione</translation>
     </message>
     <message>
-        <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
-        <translation>%1 andrebbe ricreato ed è l’unico control plane: il cluster andrebbe perso. Eseguire prima il deploy di un secondo control plane, o distruggere il castello e rifarlo</translation>
-    </message>
-    <message>
-        <source>%1 have to be made anew one after the other, and the Kubernetes API does not answer; bring the cluster up first</source>
-        <translation>%1 vanno ricreati uno dopo l’altro e l’API di Kubernetes non risponde; riportare prima in funzione il cluster</translation>
-    </message>
-    <message>
-        <source>%1 is to have the address %2, where %3 still is; deploy the new addresses first, then the new machine</source>
-        <translation>%1 deve avere l’indirizzo %2, dove si trova ancora %3; eseguire prima il deploy dei nuovi indirizzi, poi della nuova macchina</translation>
-    </message>
-    <message>
-        <source>%1 would take over each other&apos;s addresses; give them free ones first</source>
-        <translation>%1 si scambierebbero gli indirizzi; assegnarne prima di liberi</translation>
-    </message>
-    <message>
-        <source>the Kubernetes API is away while %1 restarts; only with three control planes or more does it stay</source>
-        <translation>l’API di Kubernetes non risponde mentre %1 si riavvia; resta disponibile solo con almeno tre control plane</translation>
-    </message>
-    <message>
         <source>etcd knows its members by their addresses</source>
         <translation>etcd conosce i suoi membri dall’indirizzo</translation>
     </message>
     <message>
-        <source>a machine that was made under another name of its group is called %1 already; rename the group that is to have the new one</source>
-        <translation>una macchina creata quando il suo gruppo aveva un altro nome si chiama già %1; rinominare il gruppo che deve avere quella nuova</translation>
-    </message>
-    <message>
-        <source>%1 has the disk %2 (%3), which the castle does not ask for; it stays</source>
-        <translation>%1 ha il disco %2 (%3), che il castello non chiede; resta dov’è</translation>
-    </message>
-    <message>
-        <source>machines of %1 keep the names that they were made with: %2</source>
-        <translation>le macchine di %1 mantengono il nome con cui sono state create: %2</translation>
-    </message>
-    <message>
-        <source>%1 would have to be made anew, and etcd does not answer, so that nobody knows what it holds; bring the control planes up first, or destroy the castle</source>
-        <translation>%1 andrebbe ricreato ed etcd non risponde, quindi nessuno sa che cosa contenga; riportare prima in funzione i control plane, o distruggere il castello</translation>
-    </message>
-    <message>
-        <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
-        <translation>ora il castello ha bisogno dell’estensione di sistema %1, che manca al Talos di %2; la porta “%3”, macchina per macchina, poi eseguire di nuovo il deploy</translation>
-    </message>
-    <message>
-        <source>these machines run another Talos than %1, and go on with it: %2. “%3” upgrades the first of them</source>
-        <translation>queste macchine eseguono un Talos diverso da %1 e continuano così: %2. “%3” aggiorna la prima</translation>
-    </message>
-    <message>
-        <source>disks never shrink, so that these stay larger than the castle says: %1</source>
-        <translation>i dischi non si rimpiccioliscono mai, quindi questi restano più grandi di quanto dice il castello: %1</translation>
-    </message>
-    <message>
-        <source>%1 is protected: this plan is refused until metadata.protected is false</source>
-        <translation>%1 è protetto: questo piano viene rifiutato finché metadata.protected non è false</translation>
-    </message>
-    <message>
-        <source>%1 is the last member of etcd: without it the cluster is lost. Keep it, deploy so that others join it, and take it away then</source>
-        <translation>%1 è l’ultimo membro di etcd: senza di esso il cluster è perso. Tenerlo, eseguire il deploy perché altri vi si uniscano, e solo allora toglierlo</translation>
-    </message>
-    <message>
-        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
-        <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificarne o aggiungerne uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo</translation>
-    </message>
-    <message>
-        <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
-        <translation>%1 esegue Kubernetes %2, mentre il castello indica %3. Un cluster in funzione cambia versione con “talosctl upgrade-k8s --to %4”, una versione minore alla volta; farlo, poi eseguire il deploy, oppure riscrivere la versione precedente</translation>
-    </message>
-    <message>
-        <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
-        <translation>qualcuno ha modificato questi file del repository dei workload proprio dove li cambierebbe il castello; restano come sono: %1</translation>
-    </message>
-    <message>
-        <source>%1 is protected, and without components.longhorn every volume that Longhorn keeps would be lost; put it back, or set metadata.protected to false</source>
-        <translation>%1 è protetto, e senza components.longhorn andrebbe perso ogni volume conservato da Longhorn; rimetterlo, oppure impostare metadata.protected su false</translation>
-    </message>
-    <message numerus="yes">
-        <source>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator(s). Whoever left still knows them, from Git&apos;s history as well</source>
-        <translation>
-            <numerusform>il castello ha altri operatori rispetto a quelli per cui i suoi segreti furono cifrati: vengono cifrati di nuovo, per %n operatore. Chi se n&apos;è andato li conosce ancora, anche dalla storia di Git</numerusform>
-            <numerusform>il castello ha altri operatori rispetto a quelli per cui i suoi segreti furono cifrati: vengono cifrati di nuovo, per %n operatori. Chi se n&apos;è andato li conosce ancora, anche dalla storia di Git</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>is restarted</source>
         <translation>viene riavviata</translation>
-    </message>
-    <message>
-        <source>%1 lives with disks that are encrypted in another way, or not at all, than cluster.diskEncryption says, and could not read them after its next start; write the old value again, or destroy the castle and deploy it anew</source>
-        <translation>%1 vive con dischi non cifrati, o cifrati in modo diverso da come dice cluster.diskEncryption, e dopo il prossimo avvio non potrebbe leggerli; riscrivi il vecchio valore, oppure distruggi il castello e rifai il deploy</translation>
-    </message>
-    <message>
-        <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
-        <translation>%1 esegue Kubernetes %2, mentre il castello indica la versione precedente %3, a cui un cluster non può tornare; scrivi %2 come versions.kubernetes</translation>
-    </message>
-    <message>
-        <source>the cluster lives with another pod network, or with other addresses of pods and services, than the castle says (cluster.cni, cluster.dualStack and the subnets there), and cannot change them; write the old ones again, or destroy the castle and deploy it anew</source>
-        <translation>il cluster vive con un’altra rete dei pod, o con altri indirizzi di pod e servizi, rispetto a quanto dice il castello (cluster.cni, cluster.dualStack e le sottoreti lì indicate), e non può cambiarli; riscrivi quelli vecchi, oppure distruggi il castello e rifai il deploy</translation>
-    </message>
-    <message>
-        <source>from their next start on, the machines ask %1 for the keys of their disks; it must know those that they have</source>
-        <translation>dal prossimo avvio le macchine chiedono a %1 le chiavi dei loro dischi; deve conoscere quelle che hanno</translation>
-    </message>
-    <message>
-        <source>%1 has no machine any more and is taken out of etcd, where it would count as a member that is down</source>
-        <translation>%1 non ha più una macchina e viene tolto da etcd, dove conterebbe come un membro fuori servizio</translation>
-    </message>
-    <message>
-        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
-        <translation>non risponde una maggioranza dei membri di etcd, e %1 ha i dati del cluster, quindi non si inizia un cluster nuovo. Se gli altri control plane esistono ancora, avviarli; se sono persi per sempre, “castello recover FILE” riparte da quei dati</translation>
-    </message>
-    <message>
-        <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
-        <translation>dei file cambiano perché Longhorn e Cilium restino quando qualcuno toglie le loro righe da Git: d’ora in poi li rimuove solo un piano. Non si riavvia nulla</translation>
-    </message>
-    <message>
-        <source>the control planes&apos; configs change so that what installs Cilium there never removes one that has run. That restarts nothing</source>
-        <translation>le configurazioni dei control plane cambiano perché ciò che vi installa Cilium non ne rimuova mai uno che ha già funzionato. Non si riavvia nulla</translation>
-    </message>
-    <message>
-        <source>machines that are to hold data get the label %1, and on others Longhorn makes no disks any more. Those that it has stay in use, and nothing restarts</source>
-        <translation>le macchine che devono contenere dati ricevono l’etichetta %1, e sulle altre Longhorn non crea più dischi. Quelli che ha restano in uso, e non si riavvia nulla</translation>
-    </message>
-    <message>
-        <source>the castle has no Longhorn any more: it is uninstalled, and what it keeps is lost: %1</source>
-        <translation>il castello non ha più Longhorn: viene disinstallato, e ciò che contiene è perso: %1</translation>
-    </message>
-    <message>
-        <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
-        <translation>qualcuno ha tolto dal repository dei workload queste parti del castello: %1. Longhorn e Cilium continuano a funzionare senza, e nessuno se ne occupa; rimettere lì ciò che il castello deve avere</translation>
-    </message>
-    <message>
-        <source>%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a volume that has all of them there is lost. Take fewer away at a time, and wait until Longhorn has copied</source>
-        <translation>in una sola esecuzione spariscono %1 macchine che possono contenere dati, e Longhorn tiene %2 copie: un volume che le ha tutte lì è perso. Toglierne meno alla volta, e attendere che Longhorn abbia copiato</translation>
-    </message>
-    <message>
-        <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
-        <translation>%1 è a %2 secondo la sua VM e a %3 nel castello, e non risponde a nessuno dei due; controllare che sia in funzione, poi eseguire di nuovo il deploy</translation>
     </message>
     <message>
         <source>No changes: the world is as the castle says.</source>
@@ -5203,394 +2649,12 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <source>%1 to create, %2 to change, %3 to destroy</source>
         <translation>%1 da creare, %2 da cambiare, %3 da distruggere</translation>
     </message>
-    <message>
-        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
-        <translation>la VM %1 su %2 non si è potuta leggere e può essere %3, che verrebbe creata una seconda volta; controllare che il suo host risponda e riprovare. Se l’host è perso per sempre, togliere le sue macchine dal castello (absent: true)</translation>
-    </message>
 </context>
 <context>
     <name>castello::Preflight</name>
     <message>
-        <source>make it with “pveum pool add %1”</source>
-        <translation>crearlo con “pveum pool add %1”</translation>
-    </message>
-    <message>
-        <source>%1 has no host %2</source>
-        <translation>%1 non ha un host %2</translation>
-    </message>
-    <message>
-        <source>it has: %1</source>
-        <translation>ha: %1</translation>
-    </message>
-    <message>
-        <source>the host %1 is not online</source>
-        <translation>l&apos;host %1 non è online</translation>
-    </message>
-    <message>
-        <source>switch it on, or place its machines elsewhere</source>
-        <translation>accenderlo, o collocare altrove le sue macchine</translation>
-    </message>
-    <message>
-        <source>the host %1 has no storage %2</source>
-        <translation>l&apos;host %1 non ha uno storage %2</translation>
-    </message>
-    <message>
-        <source>the storage %1 is not active on %2</source>
-        <translation>lo storage %1 non è attivo su %2</translation>
-    </message>
-    <message>
-        <source>“pvesm status” on that host says why</source>
-        <translation>“pvesm status” su quell&apos;host ne indica il motivo</translation>
-    </message>
-    <message>
-        <source>the storage %1 does not take “%2”</source>
-        <translation>lo storage %1 non accetta “%2”</translation>
-    </message>
-    <message>
-        <source>allow it with “pvesm set %1 --content %2”</source>
-        <translation>consentirlo con “pvesm set %1 --content %2”</translation>
-    </message>
-    <message>
-        <source>the disks on %1 may grow to %2, and %3 has %4 left</source>
-        <translation>i dischi su %1 possono crescere fino a %2, e a %3 restano %4</translation>
-    </message>
-    <message>
-        <source>thin storage takes them until it is full; make room, or smaller disks</source>
-        <translation>uno storage thin li accetta finché non è pieno; liberare spazio, o ridurre i dischi</translation>
-    </message>
-    <message>
-        <source>the control planes together</source>
-        <translation>i control plane insieme</translation>
-    </message>
-    <message>
-        <source>the load balancers</source>
-        <translation>i load balancer</translation>
-    </message>
-    <message>
-        <source>something answers at %1, port %2, the address meant for %3</source>
-        <translation>qualcosa risponde a %1, porta %2, l’indirizzo destinato a %3</translation>
-    </message>
-    <message>
-        <source>something refuses connections at %1, the address meant for %2</source>
-        <translation>qualcosa rifiuta connessioni a %1, l’indirizzo destinato a %2</translation>
-    </message>
-    <message>
-        <source>take it away from there, or choose other addresses</source>
-        <translation>toglilo da lì, o scegli altri indirizzi</translation>
-    </message>
-    <message>
-        <source>if that is not a firewall, take the address away from there, or choose other addresses</source>
-        <translation>se non è un firewall, libera l’indirizzo, o scegli altri indirizzi</translation>
-    </message>
-    <message>
-        <source>the disks on %1 take %2, and %3 has %4 left</source>
-        <translation>i dischi su %1 occupano %2, e a %3 restano %4</translation>
-    </message>
-    <message>
-        <source>this storage gives every disk its whole size at once; make room, or smaller disks</source>
-        <translation>questo storage assegna subito a ogni disco tutta la sua dimensione; fai spazio, o riduci i dischi</translation>
-    </message>
-    <message numerus="yes">
-        <source>the host %1 has %n core(s), fewer than %2 shall have</source>
-        <translation>
-            <numerusform>l’host %1 ha %n core, meno di quanti ne avrà %2</numerusform>
-            <numerusform>l’host %1 ha %n core, meno di quanti ne avrà %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Proxmox does not start such a VM; give it fewer cores, or another host</source>
-        <translation>Proxmox non avvia una VM così; assegnale meno core, o un altro host</translation>
-    </message>
-    <message>
-        <source>the processor of %1 lacks %2</source>
-        <translation>al processore di %1 manca %2</translation>
-    </message>
-    <message>
-        <source>Talos needs x86-64-v2; place the machines on a host with a newer processor, or, when this host is a VM itself, give it the CPU type “host”</source>
-        <translation>Talos richiede x86-64-v2; metti le macchine su un host con un processore più recente o, se questo host è a sua volta una VM, assegnale il tipo di CPU “host”</translation>
-    </message>
-    <message>
-        <source>the machines on %1 take %2 of memory; it has %3, of which %4 are free</source>
-        <translation>le macchine su %1 occupano %2 di memoria; ne ha %3, di cui %4 liberi</translation>
-    </message>
-    <message>
-        <source>stop other VMs there, give the machines less memory, or place some on another host</source>
-        <translation>ferma altre VM lì, assegna meno memoria alle macchine, o mettine alcune su un altro host</translation>
-    </message>
-    <message numerus="yes">
-        <source>the clock of %1 is %n second(s) ahead of this computer&apos;s</source>
-        <translation>
-            <numerusform>l’orologio di %1 è %n secondo avanti rispetto a questo computer</numerusform>
-            <numerusform>l’orologio di %1 è %n secondi avanti rispetto a questo computer</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>the clock of %1 is %n second(s) behind this computer&apos;s</source>
-        <translation>
-            <numerusform>l’orologio di %1 è %n secondo indietro rispetto a questo computer</numerusform>
-            <numerusform>l’orologio di %1 è %n secondi indietro rispetto a questo computer</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>certificates would not be valid yet, or not any more; have both follow the same time: “timedatectl set-ntp true”, here, and “chronyc tracking” there says how far off it is</source>
-        <translation>i certificati non sarebbero ancora validi, o non più; fai seguire a entrambi la stessa ora: “timedatectl set-ntp true” qui, e “chronyc tracking” là dice di quanto è fuori</translation>
-    </message>
-    <message>
-        <source>%1 has no pool %2</source>
-        <translation>%1 non ha un pool %2</translation>
-    </message>
-    <message>
-        <source>the host %1 could not be asked: %2</source>
-        <translation>non è stato possibile interrogare l’host %1: %2</translation>
-    </message>
-    <message>
-        <source>“pvecm status” on a host says whether they reach each other</source>
-        <translation>“pvecm status” su un host dice se si raggiungono a vicenda</translation>
-    </message>
-    <message>
-        <source>the host %1 has no bridge %2</source>
-        <translation>l’host %1 non ha un bridge %2</translation>
-    </message>
-    <message>
-        <source>make it on the host under System, Network</source>
-        <translation>crealo sull’host in System, Network</translation>
-    </message>
-    <message>
-        <source>make it on the host under System, Network, or use one that it has: %1</source>
-        <translation>crealo sull’host in System, Network, o usane uno che ha: %1</translation>
-    </message>
-    <message>
-        <source>the Image Factory could not be asked for Talos %1: %2</source>
-        <translation>non è stato possibile chiedere Talos %1 alla Image Factory: %2</translation>
-    </message>
-    <message>
-        <source>the image is ordered from this computer: it must reach the factory</source>
-        <translation>l’immagine viene ordinata da questo computer: deve raggiungere la factory</translation>
-    </message>
-    <message>
-        <source>the Image Factory does not build Talos %1</source>
-        <translation>la Image Factory non costruisce Talos %1</translation>
-    </message>
-    <message>
-        <source>choose a version that it has, up to %1</source>
-        <translation>scegli una versione che ha, fino a %1</translation>
-    </message>
-    <message>
-        <source>try again later</source>
-        <translation>riprova più tardi</translation>
-    </message>
-    <message>
-        <source>a token with privilege separation has only what is given to it and to its user; as the administrator run on a host: %1</source>
-        <translation>un token con separazione dei privilegi ha solo ciò che è dato a esso e al suo utente; come amministratore esegui su un host: %1</translation>
-    </message>
-    <message>
-        <source>as the administrator run on a host: %1</source>
-        <translation>come amministratore esegui su un host: %1</translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) on %3 is no template</source>
-        <translation>la VM %1 (%2) su %3 non è un template</translation>
-    </message>
-    <message>
-        <source>“qm template %1” on that host makes it one, for good; it must be off</source>
-        <translation>“qm template %1” su quell’host la trasforma in template, per sempre; deve essere spenta</translation>
-    </message>
-    <message>
-        <source>the template %1 is on %2, and %3 has none</source>
-        <translation>il template %1 è su %2, e %3 non ne ha</translation>
-    </message>
-    <message>
-        <source>a clone comes to be where its template is: make a template on %1, too, and write the name that both have; or place the machines on %2</source>
-        <translation>un clone nasce dov’è il suo template: crea un template anche su %1 e scrivi il nome che hanno entrambi; oppure metti le macchine su %2</translation>
-    </message>
-    <message>
-        <source>%1 has no template %2 that the token may see</source>
-        <translation>%1 non ha un template %2 che il token possa vedere</translation>
-    </message>
-    <message>
-        <source>the storage %1 of the template %2 cannot hold linked clones (%3)</source>
-        <translation>l’archivio %1 del template %2 non può contenere cloni collegati (%3)</translation>
-    </message>
-    <message>
-        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
-        <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su un archivio che può</translation>
-    </message>
-    <message>
-        <source>the template %1 on %2 has no disk</source>
-        <translation>il template %1 su %2 non ha dischi</translation>
-    </message>
-    <message>
-        <source>the template %1 on %2 has the disks %3</source>
-        <translation>il template %1 su %2 ha i dischi %3</translation>
-    </message>
-    <message>
-        <source>it must have one, scsi0, with Talos on it; data disks are made by Castello</source>
-        <translation>deve averne uno, scsi0, con Talos sopra; i dischi dati li crea Castello</translation>
-    </message>
-    <message>
-        <source>the disk of the template %1 has %2, more than %3 shall have</source>
-        <translation>il disco del template %1 ha %2, più di quanto deve avere %3</translation>
-    </message>
-    <message>
-        <source>disks do not shrink: ask for %1 or more as systemDisk</source>
-        <translation>i dischi non si rimpiccioliscono: chiedi %1 o più come systemDisk</translation>
-    </message>
-    <message>
-        <source>the template %1 has cloud-init files of its own (cicustom)</source>
-        <translation>il template %1 ha file cloud-init propri (cicustom)</translation>
-    </message>
-    <message>
-        <source>its clones would not get their addresses; “qm set %1 --delete cicustom” takes them away</source>
-        <translation>i suoi cloni non riceverebbero i loro indirizzi; “qm set %1 --delete cicustom” li toglie</translation>
-    </message>
-    <message numerus="yes">
-        <source>the template %1 has %n network card(s); only the first one gets an address</source>
-        <translation>
-            <numerusform>il template %1 ha %n scheda di rete; solo la prima riceve un indirizzo</numerusform>
-            <numerusform>il template %1 ha %n schede di rete; solo la prima riceve un indirizzo</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>remove the others from the template</source>
-        <translation>togli le altre dal template</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n template(s) on %1 are called %2</source>
-        <translation>
-            <numerusform>%n template su %1 si chiama %2</numerusform>
-            <numerusform>%n template su %1 si chiamano %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>write the VMID of the right one: %1</source>
-        <translation>scrivi il VMID di quello giusto: %1</translation>
-    </message>
-    <message>
-        <source>%1 lacks %3 on %4 of %2</source>
-        <translation>a %1 manca %3 su %4 di %2</translation>
-    </message>
-    <message>
-        <source>%1 has no rights at all at %2</source>
-        <translation>%1 non ha alcun diritto su %2</translation>
-    </message>
-    <message>
-        <source>on %1 Talos installs itself from its ISO: the storage %2 takes no disk images to import</source>
-        <translation>su %1 Talos si installa dalla sua ISO: lo storage %2 non accetta immagini disco da importare</translation>
-    </message>
-    <message>
-        <source>on %1 Talos installs itself from its ISO: Proxmox VE %2 imports no disk images</source>
-        <translation>su %1 Talos si installa dalla sua ISO: Proxmox VE %2 non importa immagini disco</translation>
-    </message>
-    <message>
-        <source>importing is quicker; “pvesm set %1 --content %2” allows it</source>
-        <translation>l&apos;importazione è più rapida; “pvesm set %1 --content %2” la consente</translation>
-    </message>
-    <message>
-        <source>importing is quicker; 8.4 and later do it</source>
-        <translation>l&apos;importazione è più rapida; è possibile dalla 8.4 in poi</translation>
-    </message>
-    <message>
-        <source>Proxmox VE %1 imports no disk images</source>
-        <translation>Proxmox VE %1 non importa immagini disco</translation>
-    </message>
-    <message>
-        <source>update it to 8.4 or later, or write image: auto, so that Talos installs itself from its ISO</source>
-        <translation>aggiornarlo alla 8.4 o successiva, oppure scrivere image: auto, così Talos si installa dalla sua ISO</translation>
-    </message>
-    <message>
-        <source>%1 has no right to let %2 fetch images: this computer fetches them and sends them there</source>
-        <translation>%1 non ha il diritto di far scaricare immagini a %2: le scarica questo computer e le invia</translation>
-    </message>
-    <message>
-        <source>there is no age identity in %1 that could open the castle&apos;s secrets</source>
-        <translation>non c&apos;è (%1) un&apos;identità age che possa aprire i segreti del castello</translation>
-    </message>
-    <message>
-        <source>connecting to the provider in the window makes one, and so does “castello identity new”; one that you have is kept by “castello secret set %1”</source>
-        <translation>la crea il collegamento al provider nella finestra, o “castello identity new”; una che esiste già si conserva con “castello secret set %1”</translation>
-    </message>
-    <message>
-        <source>the castle names no operator who may read its secrets</source>
-        <translation>il castello non nomina alcun operatore che possa leggerne i segreti</translation>
-    </message>
-    <message>
-        <source>none of the castle&apos;s operators is you: its secrets could not be opened here again</source>
-        <translation>nessuno degli operatori del castello sei tu: qui i suoi segreti non si potrebbero più aprire</translation>
-    </message>
-    <message>
-        <source>add your recipient to secrets.operators: %1</source>
-        <translation>aggiungere il proprio destinatario a secrets.operators: %1</translation>
-    </message>
-    <message>
-        <source>Make me an operator</source>
-        <translation>Rendimi operatore</translation>
-    </message>
-    <message>
-        <source>%1 in the same folder has its secrets in the same file, %2</source>
-        <translation>%1, nella stessa cartella, tiene i suoi segreti nello stesso file, %2</translation>
-    </message>
-    <message>
-        <source>give each castle a folder of its own, or another secrets.bundle</source>
-        <translation>dare a ogni castello una cartella propria, o un altro secrets.bundle</translation>
-    </message>
-    <message>
-        <source>%1 keeps the rights that it has. What it lacks itself, its token lacks, too; a token of a user made for Castello, like castello@pve!app, has all that it is given</source>
-        <translation>%1 conserva i diritti che ha. Ciò che manca a lui manca anche al suo token; un token di un utente creato per Castello, come castello@pve!app, ha tutto ciò che gli si dà</translation>
-    </message>
-    <message>
-        <source>rights of its own there would replace those that %1 has from above; use a token of a user made for Castello, like castello@pve!app</source>
-        <translation>diritti propri su quel percorso sostituirebbero quelli che %1 eredita dall’alto; usare un token di un utente creato per Castello, come castello@pve!app</translation>
-    </message>
-    <message>
         <source>the host %1</source>
         <translation>l’host %1</translation>
-    </message>
-    <message>
-        <source>make one from a Talos disk image (nocloud) with a cloud-init drive, correct the name, or take the line away, so that Castello fetches an image</source>
-        <translation>crearne uno da un’immagine disco di Talos (nocloud) con un’unità cloud-init, correggere il nome, o togliere la riga, così Castello scarica un’immagine</translation>
-    </message>
-    <message>
-        <source>to show a template to the token, as the administrator run: %1</source>
-        <translation>per mostrare un template al token, eseguire come amministratore: %1</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Preview</name>
-    <message>
-        <source>The next deploy brings this line</source>
-        <translation>Questa riga arriva con il prossimo deploy</translation>
-    </message>
-    <message>
-        <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
-        <translation>Il castello non è mai stato salvato, quindi su disco non c&apos;è nulla con cui confrontarlo. Salvarlo prima.</translation>
-    </message>
-    <message>
-        <source>%1 is encrypted, so it cannot be compared here.</source>
-        <translation>%1 è cifrato, quindi qui non si può confrontare.</translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “castello generate” writes it, encrypted, to %1.</source>
-        <translation>Non ancora su disco. “castello generate” lo scrive, cifrato, in %1.</translation>
-    </message>
-    <message>
-        <source>No difference: %1 is as shown here.</source>
-        <translation>Nessuna differenza: %1 è come mostrato qui.</translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “castello generate” writes it to %1.</source>
-        <translation>Non ancora su disco. “castello generate” lo scrive in %1.</translation>
-    </message>
-    <message>
-        <source>Nothing was deployed from here yet. After a deploy, this shows what has changed since.</source>
-        <translation>Da qui non è ancora stato eseguito alcun deploy. Dopo un deploy, qui si vede che cosa è cambiato da allora.</translation>
-    </message>
-    <message>
-        <source>No difference: this is what was deployed last.</source>
-        <translation>Nessuna differenza: corrisponde all&apos;ultimo deploy.</translation>
-    </message>
-    <message>
-        <source>The castle no longer gives this file.</source>
-        <translation>Il castello non produce più questo file.</translation>
     </message>
 </context>
 <context>
@@ -5662,13 +2726,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>%1 cannot be written: %2</source>
         <translation>%1 non si può scrivere: %2</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Problems</name>
-    <message>
-        <source>In the text: “%1”, line %2</source>
-        <translation>Nel testo: “%1”, riga %2</translation>
     </message>
 </context>
 <context>
@@ -5774,13 +2831,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
 </context>
 <context>
-    <name>castello::ProviderConnector</name>
-    <message>
-        <source>There is no entry “%1” in %2 yet: enter the token&apos;s secret.</source>
-        <translation>Non c&apos;è ancora una voce “%1” in %2: inserire il segreto del token.</translation>
-    </message>
-</context>
-<context>
     <name>castello::ProviderDialog</name>
     <message>
         <source>Sto&amp;p</source>
@@ -5844,361 +2894,21 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
 </context>
 <context>
-    <name>castello::ProviderPage</name>
-    <message>
-        <source>Select a machine or a host first</source>
-        <translation>Selezionare prima una macchina o un host</translation>
-    </message>
-    <message>
-        <source>The lab has no web interface; choose the castle&apos;s own providers as the place</source>
-        <translation>Il laboratorio non ha un&apos;interfaccia web; scegliere come luogo i provider del castello</translation>
-    </message>
-    <message>
-        <source>This machine has no VM yet; a deploy makes it</source>
-        <translation>Questa macchina non ha ancora una VM; la crea un deploy</translation>
-    </message>
-    <message>
-        <source>No browser could be opened here. The address is:</source>
-        <translation>Qui non è stato possibile aprire un browser. L&apos;indirizzo è:</translation>
-    </message>
-    <message>
-        <source>Castello knows no web interface of this provider</source>
-        <translation>Castello non conosce un&apos;interfaccia web di questo provider</translation>
-    </message>
-    <message>
-        <source>Open &amp;in the browser</source>
-        <translation>Apr&amp;i nel browser</translation>
-    </message>
-</context>
-<context>
     <name>castello::Proxmox</name>
-    <message>
-        <source>The VM is locked (%1); wait until that has ended, or have an administrator unlock the VM.</source>
-        <translation>La VM è bloccata (%1); attendere la fine del blocco, o farla sbloccare da un amministratore.</translation>
-    </message>
-    <message>
-        <source>Something else is at work on the VM or the storage; try again when it has ended.</source>
-        <translation>Qualcos&apos;altro sta lavorando sulla VM o sullo storage; riprovare quando avrà finito.</translation>
-    </message>
-    <message>
-        <source>The VM&apos;s configuration was changed meanwhile; look at it and try again.</source>
-        <translation>Nel frattempo la configurazione della VM è stata modificata; controllarla e riprovare.</translation>
-    </message>
-    <message>
-        <source>What was to be made exists already; look at whose it is.</source>
-        <translation>Quanto si doveva creare esiste già; verificare a chi appartiene.</translation>
-    </message>
-    <message>
-        <source>It cannot be taken away while it runs, is protected or is in use.</source>
-        <translation>Non si può eliminare mentre è in esecuzione, protetto o in uso.</translation>
-    </message>
-    <message>
-        <source>The Proxmox server knows no host of that name; correct it in the castle.</source>
-        <translation>Il server Proxmox non conosce un host con quel nome; correggerlo nel castello.</translation>
-    </message>
-    <message>
-        <source>What was asked for does not exist on the Proxmox server.</source>
-        <translation>Quanto richiesto non esiste sul server Proxmox.</translation>
-    </message>
-    <message>
-        <source>The Proxmox cluster has no quorum and changes nothing now; bring enough of its hosts back.</source>
-        <translation>Il cluster Proxmox non ha quorum e ora non modifica nulla; riportare in funzione abbastanza dei suoi host.</translation>
-    </message>
-    <message>
-        <source>Proxmox could not do it: %1</source>
-        <translation>Proxmox non ha potuto farlo: %1</translation>
-    </message>
-    <message>
-        <source>Proxmox refused a value: %1</source>
-        <translation>Proxmox ha rifiutato un valore: %1</translation>
-    </message>
-    <message>
-        <source>The token was refused by %1; check that it is complete (USER@REALM!ID=SECRET), exists and has not expired.</source>
-        <translation>Il token è stato rifiutato da %1; controllare che sia completo (USER@REALM!ID=SECRET), che esista e che non sia scaduto.</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach the host that this is about; check that the host is up.</source>
-        <translation>%1 non riesce a raggiungere l&apos;host interessato; controllare che l&apos;host sia attivo.</translation>
-    </message>
-    <message>
-        <source>%1 passed the request on and got no answer; whether it was done has to be looked up.</source>
-        <translation>%1 ha inoltrato la richiesta senza ricevere risposta; occorre verificare se è stata eseguita.</translation>
-    </message>
-    <message>
-        <source>task %1 %2</source>
-        <translation>task %1 %2</translation>
-    </message>
-    <message>
-        <source>VM %1 on %2</source>
-        <translation>VM %1 su %2</translation>
-    </message>
-    <message>
-        <source>The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.</source>
-        <translation>Il task %1 %2 non è ancora terminato e prosegue. Controllarlo sul server Proxmox.</translation>
-    </message>
-    <message>
-        <source>%1 does not answer as a Proxmox server does; check the address and the port.</source>
-        <translation>%1 non risponde come un server Proxmox; controllare l&apos;indirizzo e la porta.</translation>
-    </message>
     <message>
         <source>The server named a task in a way that is not Proxmox&apos;s.</source>
         <translation>Il server ha indicato un task in un modo che non è quello di Proxmox.</translation>
     </message>
     <message>
-        <source>The template&apos;s storage cannot hold linked clones; write “linkedClone: false”, or move the template&apos;s disk to another storage.</source>
-        <translation>L’archivio del template non può contenere cloni collegati; scrivi “linkedClone: false”, o sposta il disco del template su un altro archivio.</translation>
-    </message>
-    <message>
-        <source>The VM runs already.</source>
-        <translation>La VM è già in esecuzione.</translation>
-    </message>
-    <message>
-        <source>The storage has no space left; make room there and run again.</source>
-        <translation>L’archivio non ha più spazio; fai posto lì e riesegui.</translation>
-    </message>
-    <message>
-        <source>The task was broken off, as happens when the host restarts; what it did has to be looked up. Run again to go on.</source>
-        <translation>L’attività è stata interrotta, come accade quando l’host si riavvia; bisogna guardare che cosa ha fatto. Riesegui per proseguire.</translation>
-    </message>
-    <message>
-        <source>%1 refused the login; check user name, realm (root@pam, name@pve) and password, and the code if one was asked for.</source>
-        <translation>%1 ha rifiutato l&apos;accesso; controllare nome utente, realm (root@pam, nome@pve) e password, e il codice se è stato chiesto.</translation>
-    </message>
-    <message>
-        <source>%1 did not answer the login; try again.</source>
-        <translation>%1 non ha risposto all&apos;accesso; riprovare.</translation>
-    </message>
-    <message>
-        <source>The second factor of %1 works in a browser only; make an API token and use that.</source>
-        <translation>Il secondo fattore di %1 funziona solo in un browser; creare un token API e usare quello.</translation>
-    </message>
-    <message>
-        <source>%1 wants the second factor of %2, and nobody is there to ask; use an API token, or start it yourself.</source>
-        <translation>%1 vuole il secondo fattore di %2 e non c&apos;è nessuno a cui chiederlo; usare un token API, o avviarlo di persona.</translation>
-    </message>
-    <message>
-        <source>The Proxmox credentials are not complete; enter a token as USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as USER@REALM:PASSWORD.</source>
-        <translation>Le credenziali di Proxmox non sono complete; inserire un token come UTENTE@REALM!ID=SEGRETO, per esempio castello@pve!app=…, o una persona come UTENTE@REALM:PASSWORD.</translation>
-    </message>
-    <message>
-        <source>The login to %1 was cancelled.</source>
-        <translation>L&apos;accesso a %1 è stato annullato.</translation>
-    </message>
-    <message>
-        <source>The login to %1 took too long; try again.</source>
-        <translation>L&apos;accesso a %1 ha richiesto troppo tempo; riprovare.</translation>
-    </message>
-    <message>
-        <source>%1 does not take the login of %2 any more; start it again to log in anew.</source>
-        <translation>%1 non accetta più l&apos;accesso di %2; avviarlo di nuovo per accedere da capo.</translation>
-    </message>
-    <message>
         <source>This server runs Proxmox VE %1, which knows no rights on bridges, answers other calls in another way and gets no security updates any more; update it to 8.0 or later.</source>
         <translation>Questo server usa Proxmox VE %1, che non conosce diritti sui bridge, risponde ad altre chiamate in modo diverso e non riceve più aggiornamenti di sicurezza; aggiornarlo alla 8.0 o successiva.</translation>
-    </message>
-    <message>
-        <source>The server has been out of reach for minutes, so that nobody knows how the task %1 %2 ended. Once it answers again, run this again: it looks first.</source>
-        <translation>Il server è irraggiungibile da minuti, quindi nessuno sa come sia finita l&apos;operazione %1 %2. Quando risponde di nuovo, ripetere: prima viene controllato lo stato.</translation>
-    </message>
-    <message>
-        <source>The data centre restricts tags, and “%1” is not among those that are allowed; as the administrator add it under Datacenter, Options, User Tag Access, or set that to “free”.</source>
-        <translation>Il datacenter limita i tag, e “%1” non è tra quelli ammessi; come amministratore aggiungerlo in Datacenter, Options, User Tag Access, o impostare “free”.</translation>
-    </message>
-    <message>
-        <source>The token lacks the right %2 on %1. “castello provider check” prints the commands that give what a deploy needs; by hand, give it to the token, and to its user only if that one is there for Castello alone.</source>
-        <translation>Al token manca il diritto %2 su %1. “castello provider check” stampa i comandi che danno ciò che serve a un deploy; a mano, darlo al token, e al suo utente solo se esiste unicamente per Castello.</translation>
-    </message>
-    <message>
-        <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
-        <translation>Il token non può farlo; “castello provider check” dice quale diritto manca e come darlo.</translation>
-    </message>
-    <message>
-        <source>Proxmox node</source>
-        <translation>Nodo Proxmox</translation>
-    </message>
-    <message>
-        <source>VMID</source>
-        <translation>VMID</translation>
-    </message>
-    <message>
-        <source>bridge %1</source>
-        <translation>bridge %1</translation>
-    </message>
-    <message>
-        <source>the Proxmox server of “%1”</source>
-        <translation>il server Proxmox di “%1”</translation>
-    </message>
-    <message>
-        <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
-        <translation>Oppure togliere l’host dal cluster Proxmox (pvecm delnode)</translation>
-    </message>
-    <message>
-        <source>&amp;Connect to Proxmox VE…</source>
-        <translation>&amp;Collegarsi a Proxmox VE…</translation>
-    </message>
-    <message>
-        <source>Connect to Pro&amp;xmox VE…</source>
-        <translation>Collegarsi a Pro&amp;xmox VE…</translation>
-    </message>
-    <message>
-        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
-        <translation>Porta nel castello gli host di un server Proxmox: certificato, token, diritti, archivi</translation>
-    </message>
-    <message>
-        <source>Open &amp;in Proxmox</source>
-        <translation>Apri &amp;in Proxmox</translation>
-    </message>
-</context>
-<context>
-    <name>castello::ProxmoxTask</name>
-    <message>
-        <source>creates VM %1</source>
-        <translation>crea la VM %1</translation>
-    </message>
-    <message>
-        <source>clones VM %1</source>
-        <translation>clona la VM %1</translation>
-    </message>
-    <message>
-        <source>starts VM %1</source>
-        <translation>avvia la VM %1</translation>
-    </message>
-    <message>
-        <source>stops VM %1</source>
-        <translation>ferma la VM %1</translation>
-    </message>
-    <message>
-        <source>shuts VM %1 down</source>
-        <translation>spegne la VM %1</translation>
-    </message>
-    <message>
-        <source>restarts VM %1</source>
-        <translation>riavvia la VM %1</translation>
-    </message>
-    <message>
-        <source>destroys VM %1</source>
-        <translation>distrugge la VM %1</translation>
-    </message>
-    <message>
-        <source>moves VM %1 to another host</source>
-        <translation>sposta la VM %1 su un altro host</translation>
-    </message>
-    <message>
-        <source>takes a snapshot of VM %1</source>
-        <translation>crea uno snapshot della VM %1</translation>
-    </message>
-    <message>
-        <source>grows a disk of VM %1</source>
-        <translation>ingrandisce un disco della VM %1</translation>
-    </message>
-    <message>
-        <source>backs VM %1 up</source>
-        <translation>fa il backup della VM %1</translation>
-    </message>
-    <message>
-        <source>downloads %1</source>
-        <translation>scarica %1</translation>
-    </message>
-</context>
-<context>
-    <name>castello::QuickFix</name>
-    <message numerus="yes">
-        <source>Give %n machine(s) that run another address?</source>
-        <translation>
-            <numerusform>Dare un altro indirizzo a una macchina in esecuzione?</numerusform>
-            <numerusform>Dare un altro indirizzo a %n macchine in esecuzione?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Change the castle</source>
-        <translation>&amp;Cambia il castello</translation>
-    </message>
-    <message>
-        <source>The castle would ask for other addresses than these have: %1.</source>
-        <translation>Il castello chiederebbe indirizzi diversi da quelli che hanno: %1.</translation>
-    </message>
-    <message>
-        <source>The Kubernetes API would leave %1, where every kubeconfig that was handed out looks for it.</source>
-        <translation>L&apos;API di Kubernetes lascerebbe %1, dove la cercano tutti i kubeconfig già distribuiti.</translation>
-    </message>
-    <message>
-        <source>Nothing happens to them before you deploy.</source>
-        <translation>Non succede nulla prima del prossimo deploy.</translation>
-    </message>
-    <message>
-        <source>Give a cluster that runs another address?</source>
-        <translation>Dare un altro indirizzo a un cluster in funzione?</translation>
     </message>
 </context>
 <context>
     <name>castello::Recovery</name>
     <message>
-        <source>cancelled</source>
-        <translation>annullato</translation>
-    </message>
-    <message>
-        <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
-        <translation>etcd ha la sua maggioranza, quindi non c’è nulla da recuperare e non è stato fatto nulla. “castello deploy” toglie i membri morti e crea le macchine che mancano</translation>
-    </message>
-    <message>
-        <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
-        <translation>%1 possono avere ancora i dati di etcd e sono la maggioranza: dare loro qualche minuto per ritrovarsi. Se non ci riusciranno mai, indicare con --from lo snapshot che deve prenderne il posto; non è stato fatto nulla</translation>
-    </message>
-    <message>
-        <source>no control plane has data of etcd, and no snapshot lies in %1; name one with --from</source>
-        <translation>nessun control plane ha dati di etcd, e in %1 non c’è alcuno snapshot; indicarne uno con --from</translation>
-    </message>
-    <message>
-        <source>%1 to come back without its data of etcd</source>
-        <translation>in attesa che %1 ritorni senza i suoi dati di etcd</translation>
-    </message>
-    <message>
-        <source>%1 to take the snapshot</source>
-        <translation>in attesa che %1 prenda lo snapshot</translation>
-    </message>
-    <message>
-        <source>%1 did not take the snapshot; run this again</source>
-        <translation>%1 non ha preso lo snapshot; eseguire di nuovo questo comando</translation>
-    </message>
-    <message>
-        <source>etcd to come up on %1</source>
-        <translation>in attesa che etcd parta su %1</translation>
-    </message>
-    <message>
-        <source>etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; run this again, perhaps with another one after --from</source>
-        <translation>etcd non è partito su %1 con quello snapshot. “talosctl logs etcd” dice perché; eseguire di nuovo questo comando, eventualmente con un altro snapshot dopo --from</translation>
-    </message>
-    <message>
-        <source>the data of etcd to come from %1</source>
-        <translation>in attesa dei dati di etcd da %1</translation>
-    </message>
-    <message>
-        <source>the castle&apos;s secrets %1 are not here; restore the file from Git: without it nobody can talk to its machines</source>
-        <translation>i segreti del castello %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con le sue macchine</translation>
-    </message>
-    <message>
-        <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
-        <translation>non c’è alcun control plane su cui recuperare etcd; “castello deploy” crea le macchine. Poi eseguire di nuovo questo comando</translation>
-    </message>
-    <message>
         <source>%1 cannot be written, so nothing was begun; make room there, or make the folder writable</source>
         <translation>%1 non si può scrivere, quindi non è stato iniziato nulla; fare spazio, o rendere scrivibile la cartella</translation>
-    </message>
-    <message>
-        <source>what %1 has is kept in %2</source>
-        <translation>ciò che %1 contiene è salvato in %2</translation>
-    </message>
-    <message>
-        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
-        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggere la sua VM ed eseguire di nuovo questo comando; non è stato fatto nulla</translation>
-    </message>
-    <message>
-        <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
-        <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guardare la sua console, poi eseguire di nuovo questo comando</translation>
-    </message>
-    <message>
-        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
-        <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendere che risponda, o avviarla; se non risponderà mai, distruggere la sua VM. Poi eseguire di nuovo questo comando</translation>
     </message>
 </context>
 <context>
@@ -6226,50 +2936,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>&amp;Later</source>
         <translation>&amp;Più tardi</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Rename</name>
-    <message>
-        <source>There is a “%1” already; choose another name</source>
-        <translation>C&apos;è già un “%1”; scegliere un altro nome</translation>
-    </message>
-    <message>
-        <source>Rename group %1 to %2</source>
-        <comment>undo</comment>
-        <translation>Rinomina il gruppo %1 in %2</translation>
-    </message>
-    <message>
-        <source>“%1” would come at another place among the networks of a group, and give its machines other hardware addresses; choose a name that keeps the alphabetical order</source>
-        <translation>“%1” finirebbe in un&apos;altra posizione tra le reti di un gruppo e darebbe alle sue macchine altri indirizzi hardware; scegliere un nome che mantenga l&apos;ordine alfabetico</translation>
-    </message>
-    <message>
-        <source>Rename network %1 to %2</source>
-        <comment>undo</comment>
-        <translation>Rinomina la rete %1 in %2</translation>
-    </message>
-    <message>
-        <source>Rename provider %1 to %2</source>
-        <comment>undo</comment>
-        <translation>Rinomina il provider %1 in %2</translation>
-    </message>
-    <message>
-        <source>Rename host %1 to %2</source>
-        <comment>undo</comment>
-        <translation>Rinomina l&apos;host %1 in %2</translation>
-    </message>
-    <message>
-        <source>“%1” is no name; write small letters, digits and dashes</source>
-        <translation>“%1” non è un nome; scrivere lettere minuscole, cifre e trattini</translation>
-    </message>
-    <message>
-        <source>This item has no name of its own</source>
-        <translation>Questo elemento non ha un nome proprio</translation>
-    </message>
-    <message>
-        <source>Rename application %1 to %2</source>
-        <comment>undo</comment>
-        <translation>Rinomina l’applicazione %1 in %2</translation>
     </message>
 </context>
 <context>
@@ -7024,172 +3690,6 @@ Dopo: %2</translation>
     </message>
 </context>
 <context>
-    <name>castello::RunProgress</name>
-    <message>
-        <source>waiting</source>
-        <comment>state of a step</comment>
-        <translation>in attesa</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <comment>state of a step</comment>
-        <translation>in corso</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <comment>state of a step</comment>
-        <translation>fatto</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <comment>state of a step</comment>
-        <translation>fallito</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <comment>state of a step</comment>
-        <translation>annullato</translation>
-    </message>
-    <message>
-        <source>not begun: a step before it failed</source>
-        <comment>state of a step</comment>
-        <translation>non iniziato: un passo precedente è fallito</translation>
-    </message>
-    <message>
-        <source>not begun: the run was ending</source>
-        <comment>state of a step</comment>
-        <translation>non iniziato: l&apos;esecuzione stava terminando</translation>
-    </message>
-</context>
-<context>
-    <name>castello::RunReport</name>
-    <message>
-        <source>The drawing and the images stay: Deploy makes it rise again.</source>
-        <translation>Il disegno e le immagini restano: Deploy lo fa risorgere.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is deployed: %n machine(s) are as the castle says.</source>
-        <translation>
-            <numerusform>Deploy di %1 completato: %n macchina è come dice il castello.</numerusform>
-            <numerusform>Deploy di %1 completato: %n macchine sono come dice il castello.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This was a rehearsal: nothing left this computer.</source>
-        <translation>Questa era una prova: nulla è uscito da questo computer.</translation>
-    </message>
-    <message>
-        <source>All steps are done, but the result was not found as planned.</source>
-        <translation>Tutti i passi sono stati eseguiti, ma il risultato non corrisponde al piano.</translation>
-    </message>
-    <message>
-        <source>Plan again: the new plan says what is still to do.</source>
-        <translation>Pianificare di nuovo: il nuovo piano dice che cosa resta da fare.</translation>
-    </message>
-    <message>
-        <source>Look at the new plan and run it: it says what differs.</source>
-        <translation>Esaminare il nuovo piano ed eseguirlo: dice che cosa è diverso.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s) remain.</source>
-        <translation>
-            <numerusform>Resta %n passo.</numerusform>
-            <numerusform>Restano %n passi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s) are done and stay done.</source>
-        <translation>
-            <numerusform>%n passo è stato eseguito e resta valido.</numerusform>
-            <numerusform>%n passi sono stati eseguiti e restano validi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>You cancelled the deploy of %1.</source>
-        <translation>Il deploy di %1 è stato annullato dall&apos;utente.</translation>
-    </message>
-    <message>
-        <source>You cancelled the destruction of %1.</source>
-        <translation>La distruzione di %1 è stata annullata dall&apos;utente.</translation>
-    </message>
-    <message>
-        <source>Resume goes on from here; Destroy takes away what exists.</source>
-        <translation>Riprendi prosegue da qui; Distruggi elimina ciò che esiste.</translation>
-    </message>
-    <message>
-        <source>Resume goes on from here.</source>
-        <translation>Riprendi prosegue da qui.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of them waited for what failed.</source>
-        <translation>
-            <numerusform>%n di essi attendeva ciò che è fallito.</numerusform>
-            <numerusform>%n di essi attendevano ciò che è fallito.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>See that the provider can be reached again, then Retry: it goes on from here.</source>
-        <translation>Assicurarsi che il provider sia di nuovo raggiungibile, poi Riprova: prosegue da qui.</translation>
-    </message>
-    <message>
-        <source>Mend the cause, then Retry: it goes on from here and repeats nothing.</source>
-        <translation>Rimuovere la causa, poi Riprova: prosegue da qui e non ripete nulla.</translation>
-    </message>
-    <message>
-        <source>The lab ended while the run was on.</source>
-        <translation>Il lab è terminato durante l&apos;esecuzione.</translation>
-    </message>
-    <message>
-        <source>Retry starts a new lab. It is empty, so that everything is made anew.</source>
-        <translation>Riprova avvia un nuovo lab. È vuoto, quindi tutto viene creato da capo.</translation>
-    </message>
-    <message>
-        <source>You cancelled before anything was done.</source>
-        <translation>Annullato dall&apos;utente prima che venisse fatto qualcosa.</translation>
-    </message>
-    <message>
-        <source>Nothing was done.</source>
-        <translation>Non è stato fatto nulla.</translation>
-    </message>
-    <message>
-        <source>Plan again when you are ready.</source>
-        <translation>Pianificare di nuovo quando si è pronti.</translation>
-    </message>
-    <message>
-        <source>Mend the cause, then plan again.</source>
-        <translation>Rimuovere la causa, poi pianificare di nuovo.</translation>
-    </message>
-    <message>
-        <source>Nothing to destroy: nothing of %1 exists here.</source>
-        <translation>Nulla da distruggere: qui non esiste nulla di %1.</translation>
-    </message>
-    <message>
-        <source>Nothing to do: the world is as the castle says.</source>
-        <translation>Nulla da fare: il mondo è come dice il castello.</translation>
-    </message>
-    <message>
-        <source>Nothing was done: the world has changed since this plan was made.</source>
-        <translation>Non è stato fatto nulla: il mondo è cambiato da quando è stato fatto questo piano.</translation>
-    </message>
-    <message>
-        <source>Look at the new plan and start again.</source>
-        <translation>Guarda il nuovo piano e ricomincia.</translation>
-    </message>
-    <message>
-        <source>Warning: %1: %2</source>
-        <translation>Avviso: %1: %2</translation>
-    </message>
-    <message>
-        <source>Most likely: %1 %2</source>
-        <comment>cause, remedy</comment>
-        <translation>Molto probabilmente: %1 %2</translation>
-    </message>
-    <message>
-        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
-        <translation>%1 non c&apos;è più: non ne resta nessuna VM, nessun disco né altra risorsa.</translation>
-    </message>
-</context>
-<context>
     <name>castello::RunTree</name>
     <message>
         <source>Steps of the run</source>
@@ -7198,56 +3698,6 @@ Dopo: %2</translation>
     <message>
         <source>Choose a machine or a step to read what it said</source>
         <translation>Scegli una macchina o un passo per leggere che cosa ha detto</translation>
-    </message>
-</context>
-<context>
-    <name>castello::SecretSteps</name>
-    <message>
-        <source>the operator&apos;s identity from the key store</source>
-        <translation>in attesa dell&apos;identità dell&apos;operatore dall&apos;archivio delle chiavi</translation>
-    </message>
-    <message>
-        <source>the secrets are there</source>
-        <translation>i segreti ci sono</translation>
-    </message>
-    <message>
-        <source>made and encrypted: %1</source>
-        <translation>creati e cifrati: %1</translation>
-    </message>
-    <message>
-        <source>%1 to take the castle&apos;s files</source>
-        <translation>che %1 prenda i file del castello</translation>
-    </message>
-    <message>
-        <source>%1; kept at %2</source>
-        <translation>%1; conservati su %2</translation>
-    </message>
-    <message>
-        <source>%1; not kept in Git: %2</source>
-        <translation>%1; non conservati in Git: %2</translation>
-    </message>
-    <message>
-        <source>the cluster to tell its certificates</source>
-        <translation>che il cluster riferisca i suoi certificati</translation>
-    </message>
-    <message>
-        <source>the certificates of this cluster may not be kept, and the next one has to ask for new ones: %1</source>
-        <translation>i certificati di questo cluster potrebbero non essere conservati, e il prossimo dovrà chiederne di nuovi: %1</translation>
-    </message>
-    <message>
-        <source>goes on without</source>
-        <translation>prosegue senza</translation>
-    </message>
-    <message>
-        <source>there are none</source>
-        <translation>non ce ne sono</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n kept</source>
-        <translation>
-            <numerusform>%n conservato</numerusform>
-            <numerusform>%n conservati</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -7462,17 +3912,6 @@ Dopo: %2</translation>
     </message>
 </context>
 <context>
-    <name>castello::SiteSecrets</name>
-    <message>
-        <source>the castle names no operator who may read its secrets. “castello identity new” makes an age identity and prints its recipient; put that into secrets.operators</source>
-        <translation>il castello non indica nessun operatore che possa leggerne i segreti. “castello identity new” crea un&apos;identità age e ne stampa il destinatario; inserirlo in secrets.operators</translation>
-    </message>
-    <message>
-        <source>there is no operator&apos;s age identity in %1. “castello identity new” makes one, “castello secret set %2” stores one that you have</source>
-        <translation>%1 non contiene l&apos;identità age dell&apos;operatore. “castello identity new” ne crea una, “castello secret set %2” ne salva una già esistente</translation>
-    </message>
-</context>
-<context>
     <name>castello::SnapshotCommand</name>
     <message>
         <source>Back up &amp;etcd</source>
@@ -7507,76 +3946,8 @@ Dopo: %2</translation>
 <context>
     <name>castello::Sops</name>
     <message>
-        <source>line %1 of the SOPS file is not YAML, or begins a second document</source>
-        <translation>la riga %1 del file SOPS non è YAML, o inizia un secondo documento</translation>
-    </message>
-    <message>
-        <source>the file has no age recipient; add one with sops updatekeys</source>
-        <translation>il file non ha destinatari age; aggiungerne uno con sops updatekeys</translation>
-    </message>
-    <message>
-        <source>none of your age identities opens the file; give the identity of one of its recipients: %1</source>
-        <translation>nessuna delle identità age disponibili apre il file; indicare l&apos;identità di uno dei suoi destinatari: %1</translation>
-    </message>
-    <message>
-        <source>the file was changed after it was encrypted: its MAC does not fit; take it from Git again, or edit it with sops</source>
-        <translation>il file è stato modificato dopo essere stato cifrato: il MAC non corrisponde; riprenderlo da Git, o modificarlo con sops</translation>
-    </message>
-    <message>
-        <source>only a mapping without a key “sops” can be encrypted; rename that key</source>
-        <translation>si può cifrare solo una mappa senza una chiave “sops”; rinominare quella chiave</translation>
-    </message>
-    <message>
-        <source>there is nobody to encrypt to; name at least one age recipient</source>
-        <translation>non c&apos;è nessuno per cui cifrare; indicare almeno un destinatario age</translation>
-    </message>
-    <message>
-        <source>the file has keys that are not age keys, which would be lost; edit it with sops</source>
-        <translation>il file ha chiavi che non sono chiavi age e che andrebbero perse; modificarlo con sops</translation>
-    </message>
-    <message>
-        <source>the SOPS file has more than one rule about what is encrypted; keep one</source>
-        <translation>il file SOPS ha più di una regola su che cosa viene cifrato; tenerne una</translation>
-    </message>
-    <message>
-        <source>the SOPS file&apos;s key is shared among key groups (key_groups), which is not supported; use one group</source>
-        <translation>la chiave del file SOPS è divisa tra gruppi di chiavi (key_groups), cosa non supportata; usare un solo gruppo</translation>
-    </message>
-    <message>
-        <source>the SOPS file selects by comments (%1), which is not supported; use encrypted_regex</source>
-        <translation>il file SOPS seleziona in base ai commenti (%1), cosa non supportata; usare encrypted_regex</translation>
-    </message>
-    <message>
-        <source>the file is not encrypted with SOPS: it has no mapping “sops”</source>
-        <translation>il file non è cifrato con SOPS: non ha la mappa “sops”</translation>
-    </message>
-    <message>
-        <source>a whole number has more than 64 bits; write it as a text in quotes</source>
-        <translation>un numero intero ha più di 64 bit; scriverlo come testo tra virgolette</translation>
-    </message>
-    <message>
-        <source>a number is infinite or none at all; write it as a text in quotes</source>
-        <translation>un numero è infinito o non è un numero; scriverlo come testo tra virgolette</translation>
-    </message>
-    <message>
-        <source>a value is not text; decrypt the file with sops itself</source>
-        <translation>un valore non è testo; decifrare il file con sops stesso</translation>
-    </message>
-    <message>
-        <source>it is not a value that SOPS encrypted</source>
-        <translation>non è un valore cifrato da SOPS</translation>
-    </message>
-    <message>
         <source>value at %1</source>
         <translation>valore in %1</translation>
-    </message>
-    <message>
-        <source>line %1 of the SOPS file has no “=”</source>
-        <translation>la riga %1 del file SOPS non ha “=”</translation>
-    </message>
-    <message>
-        <source>“%1” is no line of an environment file; write it as one value</source>
-        <translation>“%1” non è una riga di un file di variabili; scrivilo come un solo valore</translation>
     </message>
 </context>
 <context>
@@ -7584,21 +3955,6 @@ Dopo: %2</translation>
     <message>
         <source>%1 exists already and is not overwritten: a running cluster may depend on it</source>
         <translation>%1 esiste già e non viene sovrascritto: un cluster in funzione potrebbe dipenderne</translation>
-    </message>
-</context>
-<context>
-    <name>castello::SourceText</name>
-    <message>
-        <source>The text is not UTF-8 here; save the file in UTF-8</source>
-        <translation>Qui il testo non è UTF-8; salvare il file in UTF-8</translation>
-    </message>
-    <message>
-        <source>There is a control character here; remove it</source>
-        <translation>Qui c&apos;è un carattere di controllo; eliminarlo</translation>
-    </message>
-    <message>
-        <source>There is a lone carriage return here; end lines with a line feed</source>
-        <translation>Qui c&apos;è un ritorno a capo (CR) isolato; terminare le righe con LF</translation>
     </message>
 </context>
 <context>
@@ -7754,14 +4110,6 @@ Dopo: %2</translation>
         <translation>Distruggere la VM %1</translation>
     </message>
     <message>
-        <source>Put the ISO on %1</source>
-        <translation>Metti la ISO su %1</translation>
-    </message>
-    <message>
-        <source>Clone VM %1 from template %2</source>
-        <translation>Clona la VM %1 dal template %2</translation>
-    </message>
-    <message>
         <source>Take the ISO out of VM %1</source>
         <translation>Togliere la ISO dalla VM %1</translation>
     </message>
@@ -7825,6 +4173,3049 @@ Dopo: %2</translation>
 <context>
     <name>castello::StepAttempts</name>
     <message>
+        <source>a lock of Proxmox that something else holds</source>
+        <translation>un lock di Proxmox tenuto da qualcos’altro</translation>
+    </message>
+</context>
+<context>
+    <name>castello::SwitchField</name>
+    <message>
+        <source>Yes</source>
+        <comment>a setting is on</comment>
+        <translation>Sì</translation>
+    </message>
+</context>
+<context>
+    <name>castello::Talos</name>
+    <message>
+        <source>Talos %1 does not understand configs of contract %2; change versions.talos or versions.contract.</source>
+        <translation>Talos %1 non comprende le configurazioni del contract %2; modificare versions.talos o versions.contract.</translation>
+    </message>
+    <message>
+        <source>There is no Talos contract “%1”; set versions.contract to one of: %2.</source>
+        <translation>Non esiste un contract Talos “%1”; impostare versions.contract su uno tra: %2.</translation>
+    </message>
+    <message>
+        <source>The machine sent a kubeconfig archive that cannot be read; try again.</source>
+        <translation>La macchina ha inviato un archivio kubeconfig illeggibile; riprovare.</translation>
+    </message>
+    <message>
+        <source>Talos %1 does not run Kubernetes %2; change versions.kubernetes.</source>
+        <translation>Talos %1 non esegue Kubernetes %2; cambiare versions.kubernetes.</translation>
+    </message>
+    <message>
+        <source>The machine sent an archive that cannot be read; try again.</source>
+        <translation>La macchina ha inviato un archivio che non si può leggere; riprovare.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::Text</name>
+    <message>
+        <source>the network&apos;s own address</source>
+        <translation>l&apos;indirizzo della rete stessa</translation>
+    </message>
+    <message>
+        <source>the broadcast address</source>
+        <translation>l&apos;indirizzo di broadcast</translation>
+    </message>
+    <message>
+        <source>the gateway</source>
+        <translation>il gateway</translation>
+    </message>
+    <message>
+        <source>the DHCP range</source>
+        <translation>l&apos;intervallo DHCP</translation>
+    </message>
+    <message>
+        <source>the virtual address</source>
+        <translation>l&apos;indirizzo virtuale</translation>
+    </message>
+    <message>
+        <source>the load balancer in front of the control planes</source>
+        <translation>il bilanciatore di carico davanti ai control plane</translation>
+    </message>
+    <message>
+        <source>the range of “%1”</source>
+        <translation>l&apos;intervallo di “%1”</translation>
+    </message>
+    <message>
+        <source>the load balancer&apos;s pool</source>
+        <translation>il pool del load balancer</translation>
+    </message>
+    <message>
+        <source>“%1” can have only one of vip, address, dns and loadBalancer</source>
+        <translation>“%1” può avere solo uno tra vip, address, dns e loadBalancer</translation>
+    </message>
+    <message>
+        <source>“%1” is no machine of this group; its machines are %2-1, %2-2 and so on</source>
+        <translation>“%1” non è una macchina di questo gruppo; le sue macchine sono %2-1, %2-2 e così via</translation>
+    </message>
+    <message>
+        <source>This castle was written for a newer Castello (%1); update Castello</source>
+        <translation>Questo castello è stato scritto per un Castello più recente (%1); aggiornare Castello</translation>
+    </message>
+    <message>
+        <source>“%1” is not a version of castle documents; write castello/v1</source>
+        <translation>“%1” non è una versione dei documenti di castello; scrivere castello/v1</translation>
+    </message>
+    <message>
+        <source>This document is a “%1”, not a Castle</source>
+        <translation>Questo documento è un “%1”, non un Castle</translation>
+    </message>
+    <message>
+        <source>Known here: %1.</source>
+        <translation>Valori noti qui: %1.</translation>
+    </message>
+    <message>
+        <source>“%1” has no value; write %2 or remove the line</source>
+        <translation>“%1” non ha valore; scrivere %2 o eliminare la riga</translation>
+    </message>
+    <message>
+        <source>“%1” must be %2</source>
+        <translation>“%1” deve essere %2</translation>
+    </message>
+    <message>
+        <source>a mapping, that is keys with values</source>
+        <translation>una mappa, cioè chiavi con valori</translation>
+    </message>
+    <message>
+        <source>a list, for example [a, b]</source>
+        <translation>una lista, per esempio [a, b]</translation>
+    </message>
+    <message>
+        <source>a text</source>
+        <translation>un testo</translation>
+    </message>
+    <message>
+        <source>“%1” must be a text; YAML takes %2 for something else, so put it in quotes</source>
+        <translation>“%1” deve essere un testo; per YAML %2 è un&apos;altra cosa, quindi metterlo tra virgolette</translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation>Scrivere %1</translation>
+    </message>
+    <message>
+        <source>one value</source>
+        <translation>un singolo valore</translation>
+    </message>
+    <message>
+        <source>“%1” is empty; write a value or remove the line</source>
+        <translation>“%1” è vuoto; scrivere un valore o eliminare la riga</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true o false</translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <translation>un numero intero</translation>
+    </message>
+    <message>
+        <source>“%1” must be from %2 to %3</source>
+        <translation>“%1” deve essere compreso tra %2 e %3</translation>
+    </message>
+    <message>
+        <source>“%1” is not known for “%2”; write one of: %3</source>
+        <translation>“%1” non è noto per “%2”; scrivere uno tra: %3</translation>
+    </message>
+    <message>
+        <source>The key “%1” is not known here</source>
+        <translation>La chiave “%1” qui non è nota</translation>
+    </message>
+    <message>
+        <source>The key “%1” is not known here: did you mean %2?</source>
+        <translation>La chiave “%1” qui non è nota: si intendeva %2?</translation>
+    </message>
+    <message>
+        <source>The key “%1” is missing</source>
+        <translation>Manca la chiave “%1”</translation>
+    </message>
+    <message>
+        <source>“%1” lacks the key “%2”</source>
+        <translation>In “%1” manca la chiave “%2”</translation>
+    </message>
+    <message>
+        <source>a name server</source>
+        <translation>un server DNS</translation>
+    </message>
+    <message>
+        <source>a time server</source>
+        <translation>un server NTP</translation>
+    </message>
+    <message>
+        <source>a server that the machines use</source>
+        <translation>un server usato dalle macchine</translation>
+    </message>
+    <message>
+        <source>a Git server</source>
+        <translation>un server Git</translation>
+    </message>
+    <message>
+        <source>the mirror of %1</source>
+        <translation>il mirror di %1</translation>
+    </message>
+    <message>
+        <source>the server with the keys of the disks</source>
+        <translation>il server con le chiavi dei dischi</translation>
+    </message>
+    <message>
+        <source>the registry of “%1”</source>
+        <translation>il registry di “%1”</translation>
+    </message>
+    <message>
+        <source>“%1” is not a UUID; castello new makes one</source>
+        <translation>“%1” non è un UUID; castello new ne crea uno</translation>
+    </message>
+    <message>
+        <source>“%1” is not a host; write provider and host, for example home/%2</source>
+        <translation>“%1” non è un host; scrivere provider e host, per esempio home/%2</translation>
+    </message>
+    <message>
+        <source>This patch is no YAML: line %1: %2</source>
+        <translation>Questa modifica non è YAML: riga %1: %2</translation>
+    </message>
+    <message>
+        <source>A patch is a part of a Talos machine config, for example {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</source>
+        <translation>Una modifica è una parte di una configurazione Talos, per esempio {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n problem(s)</source>
+        <translation>
+            <numerusform>Correggi %n problema</numerusform>
+            <numerusform>Correggi %n problemi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” is not a file; name a castle file</source>
+        <translation>“%1” non è un file; indicare un file di castello</translation>
+    </message>
+    <message>
+        <source>There is no file “%1”; check the name, or make a castle with castello new</source>
+        <translation>Il file “%1” non esiste; controllare il nome o creare un castello con castello new</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be read; check its permissions</source>
+        <translation>“%1” non si può leggere; controllarne i permessi</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be read to its end</source>
+        <translation>“%1” non si può leggere fino alla fine</translation>
+    </message>
+    <message>
+        <source>error</source>
+        <translation>errore</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>avviso</translation>
+    </message>
+    <message>
+        <source>hint</source>
+        <translation>suggerimento</translation>
+    </message>
+    <message>
+        <source>“%1” is larger than 4 MiB; that is no castle file</source>
+        <translation>“%1” supera 4 MiB; non è un file di castello</translation>
+    </message>
+    <message>
+        <source>“%1” is no text; open a castle file (*.castle.yaml)</source>
+        <translation>“%1” non è un testo; apri un file di castello (*.castle.yaml)</translation>
+    </message>
+    <message>
+        <source>“%1” is not a UTF-8 text; save it in UTF-8</source>
+        <translation>“%1” non è un testo UTF-8; salvarlo in UTF-8</translation>
+    </message>
+    <message>
+        <source>The text has changed since “%1”; that step cannot be done</source>
+        <translation>Il testo è cambiato dopo “%1”; questo passo non si può eseguire</translation>
+    </message>
+    <message>
+        <source>“%1” was changed by another program; open it again</source>
+        <translation>“%1” è stato modificato da un altro programma; riaprirlo</translation>
+    </message>
+    <message>
+        <source>There is no folder “%1”; make it, or save elsewhere</source>
+        <translation>La cartella “%1” non esiste; creala, o salva altrove</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be written; check the permissions of its folder</source>
+        <translation>“%1” non si può scrivere; controllare i permessi della sua cartella</translation>
+    </message>
+    <message>
+        <source>“%1” was not saved and is as it was; check the space on its disk</source>
+        <translation>“%1” non è stato salvato ed è rimasto com&apos;era; controllare lo spazio sul suo disco</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>Riga %1, colonna %2: %3</translation>
+    </message>
+    <message>
+        <source>The new value must be YAML on one line, for example 4 or [a, b]</source>
+        <translation>Il nuovo valore deve essere YAML su una sola riga, per esempio 4 o [a, b]</translation>
+    </message>
+    <message>
+        <source>the new value</source>
+        <translation>il nuovo valore</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be changed without touching something else; edit the text by hand</source>
+        <translation>“%1” non si può modificare senza toccare altro; modificare il testo a mano</translation>
+    </message>
+    <message>
+        <source>Set %1</source>
+        <translation>Impostare %1</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>Rimuovere %1</translation>
+    </message>
+    <message>
+        <source>There is a “%1” already; choose another name</source>
+        <translation>C&apos;è già un “%1”; scegliere un altro nome</translation>
+    </message>
+    <message>
+        <source>There is no “%1” in the text</source>
+        <translation>Nel testo non c&apos;è “%1”</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>Rinomina %1 in %2</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>sì</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>no</translation>
+    </message>
+    <message>
+        <source>Write names with their values: name=value, name=value</source>
+        <translation>Scrivere i nomi con i loro valori: nome=valore, nome=valore</translation>
+    </message>
+    <message>
+        <source>“%1” does not fit here. %2</source>
+        <translation>“%1” non va bene qui. %2</translation>
+    </message>
+    <message>
+        <source>“%1” does not fit here. Write it like %2.</source>
+        <comment>value, examples</comment>
+        <translation>“%1” non va bene qui. Scrivere come %2.</translation>
+    </message>
+    <message>
+        <source>That looks like a secret; secrets never stand in a castle file</source>
+        <translation>Sembra un segreto; i segreti non vanno mai in un file di castello</translation>
+    </message>
+    <message>
+        <source>The text cannot be read now; correct it in the text view first</source>
+        <translation>Il testo ora non si può leggere; correggerlo prima nella vista del testo</translation>
+    </message>
+    <message>
+        <source>This must not be empty</source>
+        <translation>Questo campo non può essere vuoto</translation>
+    </message>
+    <message>
+        <source>Set %1 of %2 to %3</source>
+        <comment>undo</comment>
+        <translation>Imposta %1 di %2 su %3</translation>
+    </message>
+    <message>
+        <source>Reset %1 of %2</source>
+        <comment>undo</comment>
+        <translation>Reimposta %1 di %2</translation>
+    </message>
+    <message>
+        <source>There is no patch “%1” beside the castle that could be read</source>
+        <translation>Accanto al castello non c’è una modifica “%1” che si possa leggere</translation>
+    </message>
+    <message>
+        <source>“%1” is larger than 1 MiB; that is no patch</source>
+        <translation>“%1” supera 1 MiB; non è una modifica</translation>
+    </message>
+    <message>
+        <source>“%1” is no YAML: line %2: %3</source>
+        <translation>“%1” non è YAML: riga %2: %3</translation>
+    </message>
+    <message>
+        <source>“%1” is no part of a Talos machine config</source>
+        <translation>“%1” non è parte di una configurazione Talos</translation>
+    </message>
+    <message>
+        <source>Save the castle first: “%1” is looked for beside it</source>
+        <translation>Prima salva il castello: “%1” viene cercato accanto a esso</translation>
+    </message>
+    <message>
+        <source>Line %1 of “%2” seems to hold a secret in clear; take it out</source>
+        <translation>La riga %1 di “%2” sembra contenere un segreto in chiaro; toglilo</translation>
+    </message>
+    <message>
+        <source>The text cannot be edited piece by piece; edit it by hand</source>
+        <translation>Il testo non si può modificare pezzo per pezzo; modificarlo a mano</translation>
+    </message>
+    <message>
+        <source>It is nested too deeply</source>
+        <translation>L&apos;annidamento è troppo profondo</translation>
+    </message>
+    <message>
+        <source>A key is no text</source>
+        <translation>Una chiave non è un testo</translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has no room for %n more machine(s); make it larger, or take addresses from something else</source>
+        <translation>
+            <numerusform>“%1” non ha posto per %n macchina in più; ingrandirla, o liberare indirizzi occupati da altro</numerusform>
+            <numerusform>“%1” non ha posto per %n macchine in più; ingrandirla, o liberare indirizzi occupati da altro</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rename group %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina il gruppo %1 in %2</translation>
+    </message>
+    <message>
+        <source>“%1” would come at another place among the networks of a group, and give its machines other hardware addresses; choose a name that keeps the alphabetical order</source>
+        <translation>“%1” finirebbe in un&apos;altra posizione tra le reti di un gruppo e darebbe alle sue macchine altri indirizzi hardware; scegliere un nome che mantenga l&apos;ordine alfabetico</translation>
+    </message>
+    <message>
+        <source>Rename network %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina la rete %1 in %2</translation>
+    </message>
+    <message>
+        <source>Rename application %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina l’applicazione %1 in %2</translation>
+    </message>
+    <message>
+        <source>Rename provider %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina il provider %1 in %2</translation>
+    </message>
+    <message>
+        <source>Rename host %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina l&apos;host %1 in %2</translation>
+    </message>
+    <message>
+        <source>“%1” is no name; write small letters, digits and dashes</source>
+        <translation>“%1” non è un nome; scrivere lettere minuscole, cifre e trattini</translation>
+    </message>
+    <message>
+        <source>This item has no name of its own</source>
+        <translation>Questo elemento non ha un nome proprio</translation>
+    </message>
+    <message>
+        <source>%1 would have to be made anew, and etcd does not answer, so that nobody knows what it holds; bring the control planes up first, or destroy the castle</source>
+        <translation>%1 andrebbe ricreato ed etcd non risponde, quindi nessuno sa che cosa contenga; riportare prima in funzione i control plane, o distruggere il castello</translation>
+    </message>
+    <message>
+        <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
+        <translation>%1 è a %2 secondo la sua VM e a %3 nel castello, e non risponde a nessuno dei due; controllare che sia in funzione, poi eseguire di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
+        <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificarne o aggiungerne uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo</translation>
+    </message>
+    <message>
+        <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
+        <translation>%1 andrebbe ricreato ed è l’unico control plane: il cluster andrebbe perso. Eseguire prima il deploy di un secondo control plane, o distruggere il castello e rifarlo</translation>
+    </message>
+    <message>
+        <source>%1 have to be made anew one after the other, and the Kubernetes API does not answer; bring the cluster up first</source>
+        <translation>%1 vanno ricreati uno dopo l’altro e l’API di Kubernetes non risponde; riportare prima in funzione il cluster</translation>
+    </message>
+    <message>
+        <source>%1 is to have the address %2, where %3 still is; deploy the new addresses first, then the new machine</source>
+        <translation>%1 deve avere l’indirizzo %2, dove si trova ancora %3; eseguire prima il deploy dei nuovi indirizzi, poi della nuova macchina</translation>
+    </message>
+    <message>
+        <source>%1 would take over each other&apos;s addresses; give them free ones first</source>
+        <translation>%1 si scambierebbero gli indirizzi; assegnarne prima di liberi</translation>
+    </message>
+    <message>
+        <source>the Kubernetes API is away while %1 restarts; only with three control planes or more does it stay</source>
+        <translation>l’API di Kubernetes non risponde mentre %1 si riavvia; resta disponibile solo con almeno tre control plane</translation>
+    </message>
+    <message>
+        <source>etcd does not answer, so that control plane %1 cannot leave it; start the control planes first, or destroy the castle</source>
+        <translation>etcd non risponde, quindi il control plane %1 non può lasciarlo; avviare prima i control plane, o distruggere il castello</translation>
+    </message>
+    <message>
+        <source>%1 is the last member of etcd: without it the cluster is lost. Keep it, deploy so that others join it, and take it away then</source>
+        <translation>%1 è l’ultimo membro di etcd: senza di esso il cluster è perso. Tenerlo, eseguire il deploy perché altri vi si uniscano, e solo allora toglierlo</translation>
+    </message>
+    <message>
+        <source>without control plane %1 only %2 of %3 etcd members would answer, which is no majority; bring the other control planes up first, or destroy the castle</source>
+        <translation>senza il control plane %1 risponderebbero solo %2 membri etcd su %3, che non sono la maggioranza; riportare prima in funzione gli altri control plane, o distruggere il castello</translation>
+    </message>
+    <message>
+        <source>%1 has no machine any more and is taken out of etcd, where it would count as a member that is down</source>
+        <translation>%1 non ha più una macchina e viene tolto da etcd, dove conterebbe come un membro fuori servizio</translation>
+    </message>
+    <message>
+        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
+        <translation>non risponde una maggioranza dei membri di etcd, e %1 ha i dati del cluster, quindi non si inizia un cluster nuovo. Se gli altri control plane esistono ancora, avviarli; se sono persi per sempre, “castello recover FILE” riparte da quei dati</translation>
+    </message>
+    <message>
+        <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
+        <translation>dei file cambiano perché Longhorn e Cilium restino quando qualcuno toglie le loro righe da Git: d’ora in poi li rimuove solo un piano. Non si riavvia nulla</translation>
+    </message>
+    <message>
+        <source>the control planes&apos; configs change so that what installs Cilium there never removes one that has run. That restarts nothing</source>
+        <translation>le configurazioni dei control plane cambiano perché ciò che vi installa Cilium non ne rimuova mai uno che ha già funzionato. Non si riavvia nulla</translation>
+    </message>
+    <message>
+        <source>machines that are to hold data get the label %1, and on others Longhorn makes no disks any more. Those that it has stay in use, and nothing restarts</source>
+        <translation>le macchine che devono contenere dati ricevono l’etichetta %1, e sulle altre Longhorn non crea più dischi. Quelli che ha restano in uso, e non si riavvia nulla</translation>
+    </message>
+    <message>
+        <source>%1 is protected, and without components.longhorn every volume that Longhorn keeps would be lost; put it back, or set metadata.protected to false</source>
+        <translation>%1 è protetto, e senza components.longhorn andrebbe perso ogni volume conservato da Longhorn; rimetterlo, oppure impostare metadata.protected su false</translation>
+    </message>
+    <message numerus="yes">
+        <source>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator(s). Whoever left still knows them, from Git&apos;s history as well</source>
+        <translation>
+            <numerusform>il castello ha altri operatori rispetto a quelli per cui i suoi segreti furono cifrati: vengono cifrati di nuovo, per %n operatore. Chi se n&apos;è andato li conosce ancora, anche dalla storia di Git</numerusform>
+            <numerusform>il castello ha altri operatori rispetto a quelli per cui i suoi segreti furono cifrati: vengono cifrati di nuovo, per %n operatori. Chi se n&apos;è andato li conosce ancora, anche dalla storia di Git</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the castle has no Longhorn any more: it is uninstalled, and what it keeps is lost: %1</source>
+        <translation>il castello non ha più Longhorn: viene disinstallato, e ciò che contiene è perso: %1</translation>
+    </message>
+    <message>
+        <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
+        <translation>qualcuno ha tolto dal repository dei workload queste parti del castello: %1. Longhorn e Cilium continuano a funzionare senza, e nessuno se ne occupa; rimettere lì ciò che il castello deve avere</translation>
+    </message>
+    <message>
+        <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
+        <translation>qualcuno ha modificato questi file del repository dei workload proprio dove li cambierebbe il castello; restano come sono: %1</translation>
+    </message>
+    <message>
+        <source>it could not be read (%1)</source>
+        <translation>non è stato possibile leggerla (%1)</translation>
+    </message>
+    <message>
+        <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
+        <translation>un&apos;altra VM con lo stesso nome non è leggibile, e potrebbe essere la stessa macchina; verificare che il suo host risponda</translation>
+    </message>
+    <message>
+        <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
+        <translation>porta il nostro tag, ma la sua descrizione non termina con la nostra riga; “castello adopt” la riscrive</translation>
+    </message>
+    <message>
+        <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
+        <translation>ha l&apos;UUID SMBIOS di una delle nostre macchine e nient&apos;altro di nostro; “castello adopt” la rende quella macchina</translation>
+    </message>
+    <message>
+        <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
+        <translation>la VM %1 ha lo stesso UUID SMBIOS, come capita con un backup ripristinato; eliminare una delle due</translation>
+    </message>
+    <message>
+        <source>a deploy cloned it and was interrupted, and the journal that knows it is not on this computer; deploy there again, or delete it</source>
+        <translation>una distribuzione l’ha clonata ed è stata interrotta, e il giornale che la conosce non è su questo computer; ripeti lì la distribuzione, o eliminala</translation>
+    </message>
+    <message>
+        <source>a deploy cloned it and was interrupted, and since then it was used or copied; delete the copy, or all of them</source>
+        <translation>una distribuzione l’ha clonata ed è stata interrotta, e da allora è stata usata o copiata; elimina la copia, o tutte</translation>
+    </message>
+    <message>
+        <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
+        <translation>ha i tag di una delle nostre macchine e nessun deploy l&apos;ha creata, come in una copia fatta a mano; rimuovendo questi tag, la VM diventa di chi l&apos;ha copiata</translation>
+    </message>
+    <message>
+        <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
+        <translation>il suo UUID SMBIOS non è quello nella sua descrizione, come in un clone fatto a mano; rimuovendo la nostra riga dalla descrizione e il nostro tag, la VM diventa di chi l&apos;ha clonata</translation>
+    </message>
+    <message>
+        <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
+        <translation>il nostro tag è stato tolto; “castello adopt” lo rimette, oppure togliere la nostra riga dalla descrizione</translation>
+    </message>
+    <message>
+        <source>it was made a template</source>
+        <translation>è stata trasformata in un template</translation>
+    </message>
+    <message>
+        <source>Put the ISO on %1</source>
+        <translation>Metti la ISO su %1</translation>
+    </message>
+    <message>
+        <source>Clone VM %1 from template %2</source>
+        <translation>Clona la VM %1 dal template %2</translation>
+    </message>
+    <message>
+        <source>the castle has no control plane; ask for at least one, or destroy the castle to take everything away</source>
+        <translation>il castello non ha control plane; chiederne almeno uno, o distruggere il castello per eliminare tutto</translation>
+    </message>
+    <message>
+        <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
+        <translation>la VM %1 su %2 non si è potuta leggere e può essere %3, che verrebbe creata una seconda volta; controllare che il suo host risponda e riprovare. Se l’host è perso per sempre, togliere le sue macchine dal castello (absent: true)</translation>
+    </message>
+    <message>
+        <source>VM %1 may be %2, but is not surely ours, so that neither is touched; settle what the note says about it, or remove it</source>
+        <translation>la VM %1 potrebbe essere %2, ma non è certo che sia nostra, quindi nessuna delle due viene toccata; risolvere quanto dice la nota al riguardo, o rimuoverla</translation>
+    </message>
+    <message>
+        <source>a machine that was made under another name of its group is called %1 already; rename the group that is to have the new one</source>
+        <translation>una macchina creata quando il suo gruppo aveva un altro nome si chiama già %1; rinominare il gruppo che deve avere quella nuova</translation>
+    </message>
+    <message>
+        <source>the castle does not ask for it any more</source>
+        <translation>il castello non la richiede più</translation>
+    </message>
+    <message>
+        <source>the VMs of this castle carry the name “%1”, but its file says “%2”; write the old name again, or give the castle an id of its own</source>
+        <translation>le VM di questo castello portano il nome “%1”, ma il suo file dice “%2”; ripristinare il vecchio nome, o dare al castello un id proprio</translation>
+    </message>
+    <message>
+        <source>VM %1 is left alone: %2</source>
+        <translation>la VM %1 viene lasciata stare: %2</translation>
+    </message>
+    <message>
+        <source>VM %1 is locked by its host (%2); what is to be done to it fails until that ends</source>
+        <translation>la VM %1 è bloccata dal suo host (%2); quanto va fatto su di essa fallisce finché il blocco non termina</translation>
+    </message>
+    <message>
+        <source>VM %1 is not ours and stays</source>
+        <translation>la VM %1 non è nostra e resta</translation>
+    </message>
+    <message>
+        <source>%1 is on %2, the castle says %3; it stays where it is</source>
+        <translation>%1 si trova su %2, il castello dice %3; resta dov&apos;è</translation>
+    </message>
+    <message>
+        <source>machines of %1 keep the names that they were made with: %2</source>
+        <translation>le macchine di %1 mantengono il nome con cui sono state create: %2</translation>
+    </message>
+    <message>
+        <source>%1 is protected: this plan is refused until metadata.protected is false</source>
+        <translation>%1 è protetto: questo piano viene rifiutato finché metadata.protected non è false</translation>
+    </message>
+    <message>
+        <source>%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a volume that has all of them there is lost. Take fewer away at a time, and wait until Longhorn has copied</source>
+        <translation>in una sola esecuzione spariscono %1 macchine che possono contenere dati, e Longhorn tiene %2 copie: un volume che le ha tutte lì è perso. Toglierne meno alla volta, e attendere che Longhorn abbia copiato</translation>
+    </message>
+    <message>
+        <source>%1 does not answer, so it goes without being drained</source>
+        <translation>%1 non risponde, quindi esce senza drain</translation>
+    </message>
+    <message>
+        <source>everything on disk %1 (%2)</source>
+        <translation>tutto ciò che è sul disco %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Kubernetes node %1 has no machine any more and is deleted</source>
+        <translation>il nodo Kubernetes %1 non ha più una macchina e viene eliminato</translation>
+    </message>
+    <message>
+        <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
+        <translation>%1 esegue Kubernetes %2, mentre il castello indica la versione precedente %3, a cui un cluster non può tornare; scrivi %2 come versions.kubernetes</translation>
+    </message>
+    <message>
+        <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
+        <translation>%1 esegue Kubernetes %2, mentre il castello indica %3. Un cluster in funzione cambia versione con “talosctl upgrade-k8s --to %4”, una versione minore alla volta; farlo, poi eseguire il deploy, oppure riscrivere la versione precedente</translation>
+    </message>
+    <message>
+        <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
+        <translation>ora il castello ha bisogno dell’estensione di sistema %1, che manca al Talos di %2; la porta “%3”, macchina per macchina, poi eseguire di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>the cluster lives with another pod network, or with other addresses of pods and services, than the castle says (cluster.cni, cluster.dualStack and the subnets there), and cannot change them; write the old ones again, or destroy the castle and deploy it anew</source>
+        <translation>il cluster vive con un’altra rete dei pod, o con altri indirizzi di pod e servizi, rispetto a quanto dice il castello (cluster.cni, cluster.dualStack e le sottoreti lì indicate), e non può cambiarli; riscrivi quelli vecchi, oppure distruggi il castello e rifai il deploy</translation>
+    </message>
+    <message>
+        <source>%1 lives with disks that are encrypted in another way, or not at all, than cluster.diskEncryption says, and could not read them after its next start; write the old value again, or destroy the castle and deploy it anew</source>
+        <translation>%1 vive con dischi non cifrati, o cifrati in modo diverso da come dice cluster.diskEncryption, e dopo il prossimo avvio non potrebbe leggerli; riscrivi il vecchio valore, oppure distruggi il castello e rifai il deploy</translation>
+    </message>
+    <message>
+        <source>from their next start on, the machines ask %1 for the keys of their disks; it must know those that they have</source>
+        <translation>dal prossimo avvio le macchine chiedono a %1 le chiavi dei loro dischi; deve conoscere quelle che hanno</translation>
+    </message>
+    <message>
+        <source>these machines run another Talos than %1, and go on with it: %2. “%3” upgrades the first of them</source>
+        <translation>queste macchine eseguono un Talos diverso da %1 e continuano così: %2. “%3” aggiorna la prima</translation>
+    </message>
+    <message>
+        <source>Use %1</source>
+        <translation>Usare %1</translation>
+    </message>
+    <message>
+        <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
+        <translation>Questo non è l&apos;indirizzo di un server Proxmox; scriverlo come https://192.168.1.10:8006</translation>
+    </message>
+    <message>
+        <source>This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal digits with colons</source>
+        <translation>Questa non è un&apos;impronta SHA-256; scrivere 32 coppie di cifre esadecimali separate da due punti</translation>
+    </message>
+    <message>
+        <source>This is not a certificate; write what stands in /etc/pve/pve-root-ca.pem of the server</source>
+        <translation>Questo non è un certificato; scrivere ciò che sta in /etc/pve/pve-root-ca.pem del server</translation>
+    </message>
+    <message>
+        <source>“%1” is used by “%2”, and there is no bridge for it here</source>
+        <translation>“%1” è usata da “%2”, ma qui non c&apos;è un bridge per essa</translation>
+    </message>
+    <message>
+        <source>Choose at least one host</source>
+        <translation>Scegliere almeno un host</translation>
+    </message>
+    <message>
+        <source>Name the resource pool for the machines</source>
+        <translation>Indicare il pool di risorse per le macchine</translation>
+    </message>
+    <message>
+        <source>Choose a storage for the disks and one for the images</source>
+        <translation>Scegliere un archivio per i dischi e uno per le immagini</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be a provider&apos;s name; take letters, digits and hyphens</source>
+        <translation>“%1” non può essere il nome di un provider; usare lettere, cifre e trattini</translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %n host(s) of %1</source>
+        <translation>
+            <numerusform>Importa %n host di %1</numerusform>
+            <numerusform>Importa %n host di %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
+        <translation>“%1” non è un intervallo di VMID; scrivere il primo e l&apos;ultimo, per esempio 420-499</translation>
+    </message>
+    <message>
+        <source>Proxmox node</source>
+        <translation>Nodo Proxmox</translation>
+    </message>
+    <message>
+        <source>VMID</source>
+        <translation>VMID</translation>
+    </message>
+    <message>
+        <source>bridge %1</source>
+        <translation>bridge %1</translation>
+    </message>
+    <message>
+        <source>the Proxmox server of “%1”</source>
+        <translation>il server Proxmox di “%1”</translation>
+    </message>
+    <message>
+        <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
+        <translation>Oppure togliere l’host dal cluster Proxmox (pvecm delnode)</translation>
+    </message>
+    <message>
+        <source>%1 has the disk %2 (%3), which the castle does not ask for; it stays</source>
+        <translation>%1 ha il disco %2 (%3), che il castello non chiede; resta dov’è</translation>
+    </message>
+    <message>
+        <source>disks never shrink, so that these stay larger than the castle says: %1</source>
+        <translation>i dischi non si rimpiccioliscono mai, quindi questi restano più grandi di quanto dice il castello: %1</translation>
+    </message>
+    <message>
+        <source>VMID %1 is taken, so %2 gets %3</source>
+        <translation>il VMID %1 è occupato, quindi %2 riceve %3</translation>
+    </message>
+    <message>
+        <source>Talos does not run on a processor like %1</source>
+        <translation>Talos non funziona su un processore come %1</translation>
+    </message>
+    <message>
+        <source>Take the usual type</source>
+        <translation>Usa il tipo consueto</translation>
+    </message>
+    <message>
+        <source>The machines are cloned from a template, so that “%1” has no meaning; remove one of the two</source>
+        <translation>Le macchine sono clonate da un template, perciò “%1” non ha significato; togli uno dei due</translation>
+    </message>
+    <message>
+        <source>Remove “%1”</source>
+        <translation>Togli “%1”</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a template; write its name, or its VMID</source>
+        <translation>“%1” non può essere il nome di un template; scrivi il nome, o il VMID</translation>
+    </message>
+    <message>
+        <source>VMID %1 is on one host, and there are machines on %2</source>
+        <translation>Il VMID %1 è su un solo host, e ci sono macchine su %2</translation>
+    </message>
+    <message>
+        <source>a clone comes to be where its template is: make one on each of these hosts, and write the name that all of them have</source>
+        <translation>un clone nasce dov’è il suo template: creane uno su ciascuno di questi host e scrivi il nome che hanno tutti</translation>
+    </message>
+    <message>
+        <source>Without a template nothing is cloned</source>
+        <translation>Senza un template non si clona nulla</translation>
+    </message>
+    <message>
+        <source>Remove “linkedClone”</source>
+        <translation>Togli “linkedClone”</translation>
+    </message>
+    <message>
+        <source>Use %1-%2</source>
+        <translation>Usare %1-%2</translation>
+    </message>
+    <message>
+        <source>Proxmox has VMIDs from %1 to %2</source>
+        <translation>Proxmox ha VMID da %1 a %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>This range is too small for %n machine(s)</source>
+        <translation>
+            <numerusform>Questo intervallo è troppo piccolo per %n macchina</numerusform>
+            <numerusform>Questo intervallo è troppo piccolo per %n macchine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” has VMID %2 as well; take ranges that do not meet</source>
+        <translation>Anche “%1” ha il VMID %2; scegliere intervalli che non si sovrappongano</translation>
+    </message>
+    <message>
+        <source>The castle&apos;s schema cannot be read; install Castello again</source>
+        <translation>Lo schema del castello non si può leggere; reinstallare Castello</translation>
+    </message>
+    <message>
+        <source>The gateway %1 is no address for a machine in %2</source>
+        <translation>Il gateway %1 non è un indirizzo per una macchina in %2</translation>
+    </message>
+    <message>
+        <source>Write the address of your router in this network, or correct the network itself.</source>
+        <translation>Scrivi l’indirizzo del tuo router in questa rete, o correggi la rete stessa.</translation>
+    </message>
+    <message>
+        <source>The DHCP range is not inside %1</source>
+        <translation>L&apos;intervallo DHCP non è all&apos;interno di %1</translation>
+    </message>
+    <message>
+        <source>Write the range that your router gives out in this network, or nothing when none does.</source>
+        <translation>Scrivi l’intervallo che il tuo router assegna in questa rete, o niente se nessuno lo fa.</translation>
+    </message>
+    <message>
+        <source>%1 overlaps %2 of “%3”; take another network</source>
+        <translation>%1 si sovrappone a %2 di “%3”; scegliere un&apos;altra rete</translation>
+    </message>
+    <message>
+        <source>“%1” is on no network; write a range of addresses for one</source>
+        <translation>“%1” non è su nessuna rete; scrivere un intervallo di indirizzi per almeno una</translation>
+    </message>
+    <message>
+        <source>There is no network “%1”; known are: %2</source>
+        <translation>La rete “%1” non esiste; quelle note sono: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not inside %2</source>
+        <translation>%1 non è all&apos;interno di %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is too small for %n machine(s)</source>
+        <translation>
+            <numerusform>%1 è troppo piccolo per %n macchina</numerusform>
+            <numerusform>%1 è troppo piccolo per %n macchine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in %2 and in %3; an address can have one use only</source>
+        <translation>%1 ha due usi: %2 e %3; un indirizzo può averne uno solo</translation>
+    </message>
+    <message>
+        <source>Take other addresses in “%1” or in “%2”.</source>
+        <translation>Scegli altri indirizzi in “%1” o in “%2”.</translation>
+    </message>
+    <message>
+        <source>Kubernetes has no address yet; give it a virtual one (vip)</source>
+        <translation>Kubernetes non ha ancora un indirizzo; dargliene uno virtuale (vip)</translation>
+    </message>
+    <message>
+        <source>“%1” is no host name</source>
+        <translation>“%1” non è un nome host</translation>
+    </message>
+    <message>
+        <source>Write it without https:// and without a port.</source>
+        <translation>Scrivilo senza https:// e senza porta.</translation>
+    </message>
+    <message>
+        <source>The virtual address %1 is in none of the networks</source>
+        <translation>L&apos;indirizzo virtuale %1 non è in nessuna delle reti</translation>
+    </message>
+    <message>
+        <source>An endpoint address must be that of the only control plane; with several, write vip</source>
+        <translation>L&apos;indirizzo dell&apos;endpoint deve essere quello dell&apos;unico control plane; se sono più d&apos;uno, scrivere vip</translation>
+    </message>
+    <message>
+        <source>“%1” is on %2, and each has a gateway; leave it to the one on which the machines are to talk to each other</source>
+        <translation>“%1” è su %2, e ognuna ha un gateway; lascialo a quella su cui le macchine devono parlarsi</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s endpoint is an address in none of them, or a name, so it does not tell which one that is.</source>
+        <translation>L’accesso al cluster è un indirizzo in nessuna di esse, o un nome, quindi non dice quale sia.</translation>
+    </message>
+    <message>
+        <source>The pool %1 is in none of the networks</source>
+        <translation>Il pool %1 non è in nessuna delle reti</translation>
+    </message>
+    <message>
+        <source>Take addresses of a network of the castle that nothing else uses, machines and DHCP included.</source>
+        <translation>Scegli indirizzi di una rete del castello che nient’altro usa, macchine e DHCP compresi.</translation>
+    </message>
+    <message>
+        <source>%1 is not in the load balancer&apos;s pool (components.metallb.pool)</source>
+        <translation>%1 non è nel pool del load balancer (components.metallb.pool)</translation>
+    </message>
+    <message>
+        <source>Take an address of the pool.</source>
+        <translation>Scegli un indirizzo del pool.</translation>
+    </message>
+    <message>
+        <source>“%1” is no image</source>
+        <translation>“%1” non è un’immagine</translation>
+    </message>
+    <message>
+        <source>Write its registry, name and version: ghcr.io/tazlab/blog:1.4.</source>
+        <translation>Scrivi registro, nome e versione: ghcr.io/tazlab/blog:1.4.</translation>
+    </message>
+    <message>
+        <source>“%1” has no version, and may be another image at the next birth</source>
+        <translation>“%1” non ha una versione, e alla prossima nascita può essere un’altra immagine</translation>
+    </message>
+    <message>
+        <source>Add the version: %1:1.4.</source>
+        <translation>Aggiungi la versione: %1:1.4.</translation>
+    </message>
+    <message>
+        <source>Images cannot be tagged with the branch “%1”</source>
+        <translation>Le immagini non possono essere etichettate con il ramo “%1”</translation>
+    </message>
+    <message>
+        <source>Take one of letters, digits, dots and dashes: main.</source>
+        <translation>Prendine uno di lettere, cifre, punti e trattini: main.</translation>
+    </message>
+    <message>
+        <source>Flux cannot write new versions to %1</source>
+        <translation>Flux non può scrivere nuove versioni in %1</translation>
+    </message>
+    <message>
+        <source>Write gitops.workloads.remote with ssh://: then the cluster has a key.</source>
+        <translation>Scrivi gitops.workloads.remote con ssh://: allora il cluster ha una chiave.</translation>
+    </message>
+    <message>
+        <source>Until there is an image, an empty web server runs, which answers on port %1 only</source>
+        <translation>Finché non c&apos;è un&apos;immagine gira un server web vuoto, che risponde solo sulla porta %1</translation>
+    </message>
+    <message>
+        <source>Give the image the version that is to run first.</source>
+        <translation>Dai all&apos;immagine la versione che deve girare per prima.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of an application</source>
+        <translation>“%1” non può essere il nome di un’applicazione</translation>
+    </message>
+    <message>
+        <source>Write up to %1 small letters, digits and dashes, a letter first.</source>
+        <translation>Scrivere fino a %1 lettere minuscole, cifre e trattini, con una lettera all&apos;inizio.</translation>
+    </message>
+    <message>
+        <source>“%1” is the namespace of something else</source>
+        <translation>“%1” è il namespace di qualcos’altro</translation>
+    </message>
+    <message>
+        <source>Give the application another name.</source>
+        <translation>Dare all&apos;applicazione un altro nome.</translation>
+    </message>
+    <message>
+        <source>Nothing gives the ingress an address, and it waits for one for ever</source>
+        <translation>Nulla dà un indirizzo all&apos;ingress, che lo attende per sempre</translation>
+    </message>
+    <message>
+        <source>Write free addresses of a network as components.metallb.pool.</source>
+        <translation>Scrivi indirizzi liberi di una rete in components.metallb.pool.</translation>
+    </message>
+    <message>
+        <source>“%1” is no name on the web</source>
+        <translation>“%1” non è un nome sul web</translation>
+    </message>
+    <message>
+        <source>Write a name, without https:// and without a path.</source>
+        <translation>Scrivere un nome, senza https:// e senza percorso.</translation>
+    </message>
+    <message>
+        <source>%1 leads to “%2” already</source>
+        <translation>%1 porta già a “%2”</translation>
+    </message>
+    <message>
+        <source>Give each application a name of its own on the web.</source>
+        <translation>Dare a ogni applicazione un nome proprio sul web.</translation>
+    </message>
+    <message>
+        <source>Nothing leads people to %1: the castle has no ingress</source>
+        <translation>Niente porta le persone a %1: il castello non ha un ingress</translation>
+    </message>
+    <message>
+        <source>Add components.traefik, and free addresses of a network as components.metallb.pool.</source>
+        <translation>Aggiungi components.traefik, e indirizzi liberi di una rete in components.metallb.pool.</translation>
+    </message>
+    <message>
+        <source>Nothing installs the components: the castle has no Flux</source>
+        <translation>Nulla installa i componenti: il castello non ha Flux</translation>
+    </message>
+    <message>
+        <source>Applications reach the cluster through Flux, which is not there</source>
+        <translation>Le applicazioni arrivano sul cluster tramite Flux, che non c’è</translation>
+    </message>
+    <message>
+        <source>%1 cannot be the IPv6 half of %2</source>
+        <translation>%1 non può essere la metà IPv6 di %2</translation>
+    </message>
+    <message>
+        <source>The network itself has IPv4 addresses, and this one is a /64 or larger, for example fd00:1::/64.</source>
+        <translation>La rete stessa ha indirizzi IPv4, e questa è una /64 o più grande, per esempio fd00:1::/64.</translation>
+    </message>
+    <message>
+        <source>The gateway %1 is not in the network&apos;s IPv6 half</source>
+        <translation>Il gateway %1 non è nella metà IPv6 della rete</translation>
+    </message>
+    <message>
+        <source>Write the address that your router has there, or nothing where the router tells it by itself.</source>
+        <translation>Scrivi l&apos;indirizzo che il tuo router ha lì, o nulla se il router lo comunica da sé.</translation>
+    </message>
+    <message>
+        <source>%1 is the gateway, and %2 gets it, too</source>
+        <translation>%1 è il gateway, e lo riceve anche %2</translation>
+    </message>
+    <message>
+        <source>The IPv6 addresses of machines end like their IPv4 ones: give the group another range, or your router another address.</source>
+        <translation>Gli indirizzi IPv6 delle macchine finiscono come quelli IPv4: dai al gruppo un altro intervallo, o al router un altro indirizzo.</translation>
+    </message>
+    <message>
+        <source>cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.</source>
+        <translation>cluster.%1 ha indirizzi IPv4, e cluster.%1Ipv6 ha quelli IPv6.</translation>
+    </message>
+    <message>
+        <source>Pods are to have IPv6 addresses, and the machines of “%1” have none</source>
+        <translation>I pod devono avere indirizzi IPv6, e le macchine di “%1” non ne hanno</translation>
+    </message>
+    <message>
+        <source>Write an IPv6 network in networks.%1.ipv6.</source>
+        <translation>Scrivi una rete IPv6 in networks.%1.ipv6.</translation>
+    </message>
+    <message>
+        <source>Give pods IPv4 addresses only</source>
+        <translation>Dai ai pod solo indirizzi IPv4</translation>
+    </message>
+    <message>
+        <source>%1 belongs to %2, and %3 has it, too; an address can have one use only</source>
+        <translation>%1 appartiene a %2, e ce l’ha anche %3; un indirizzo può avere un solo uso</translation>
+    </message>
+    <message>
+        <source>%1 belongs to %2, and %3 has it, too; that is right only where this server runs on the cluster</source>
+        <translation>%1 appartiene a %2, e ce l’ha anche %3; è giusto solo se questo server gira sul cluster</translation>
+    </message>
+    <message>
+        <source>%1 belongs to %2, and %3 reaches over it; no machine has it yet</source>
+        <translation>%1 appartiene a %2, e %3 lo comprende; nessuna macchina lo ha ancora</translation>
+    </message>
+    <message>
+        <source>Take other addresses in “%1”.</source>
+        <translation>Usare altri indirizzi in “%1”.</translation>
+    </message>
+    <message>
+        <source>Take other addresses in “%1”, or correct “%2”.</source>
+        <translation>Usare altri indirizzi in “%1”, o correggere “%2”.</translation>
+    </message>
+    <message>
+        <source>This remote holds a password or token, for everybody to read</source>
+        <translation>Questo indirizzo contiene una password o un token, leggibile da tutti</translation>
+    </message>
+    <message>
+        <source>Take it out, revoke it, and keep a new one with “castello secret set NAME”; credentials names it.</source>
+        <translation>Toglierlo, revocarlo e conservarne uno nuovo con “castello secret set NOME”; credentials lo nomina.</translation>
+    </message>
+    <message>
+        <source>This remote is an example; write your repository&apos;s</source>
+        <translation>Questo remote è un esempio; scrivere quello del proprio repository</translation>
+    </message>
+    <message>
+        <source>Flux does not reach this remote; write an address with ssh:// or https://</source>
+        <translation>Flux non raggiunge questo remoto; scrivi un indirizzo con ssh:// o https://</translation>
+    </message>
+    <message>
+        <source>Flux needs the remote as an address: write %1</source>
+        <translation>A Flux serve il remote come indirizzo: scrivere %1</translation>
+    </message>
+    <message>
+        <source>“%1” is no folder within the repository</source>
+        <translation>“%1” non è una cartella dentro il repository</translation>
+    </message>
+    <message>
+        <source>Write the way to it from the repository&apos;s top: clusters/home.</source>
+        <translation>Scrivi il percorso a partire dalla cima del repository: clusters/home.</translation>
+    </message>
+    <message>
+        <source>This is no age recipient; write one that begins with age1 and has 62 characters</source>
+        <translation>Questo non è un destinatario age; scrivine uno che comincia con age1 e ha 62 caratteri</translation>
+    </message>
+    <message>
+        <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
+        <translation>Scrivere lettere minuscole, cifre e trattini, con una lettera o una cifra a entrambe le estremità.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a castle</source>
+        <translation>“%1” non può essere il nome di un castello</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a group: its machines are called after it</source>
+        <translation>“%1” non può essere il nome di un gruppo: le sue macchine ne prendono il nome</translation>
+    </message>
+    <message>
+        <source>“%1” is not a domain</source>
+        <translation>“%1” non è un dominio</translation>
+    </message>
+    <message>
+        <source>“%1” is not a host name</source>
+        <translation>“%1” non è un nome di host</translation>
+    </message>
+    <message>
+        <source>Another group has the id “%1” already; machines would be mixed up</source>
+        <translation>Un altro gruppo ha già l&apos;id “%1”; le macchine verrebbero confuse</translation>
+    </message>
+    <message>
+        <source>Give the group that was never deployed another id.</source>
+        <translation>Dai un altro id al gruppo che non è mai stato installato.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an e-mail address</source>
+        <translation>“%1” non è un indirizzo e-mail</translation>
+    </message>
+    <message>
+        <source>Write the one at which Let’s Encrypt reaches you.</source>
+        <translation>Scrivi quello a cui Let’s Encrypt ti raggiunge.</translation>
+    </message>
+    <message>
+        <source>This e-mail address is an example, which the issuer refuses; write yours</source>
+        <translation>Questo indirizzo e-mail è un esempio, che l&apos;autorità emittente rifiuta; scrivere il proprio</translation>
+    </message>
+    <message>
+        <source>Nothing says which token opens your DNS</source>
+        <translation>Nulla dice quale token apre il tuo DNS</translation>
+    </message>
+    <message>
+        <source>Keep one that may edit the zone with “castello secret set NAME”, and write that name here.</source>
+        <translation>Conservane uno che può modificare la zona con “castello secret set NOME”, e scrivi qui quel nome.</translation>
+    </message>
+    <message>
+        <source>Kubernetes does not take the label “%1=%2”</source>
+        <translation>Kubernetes non accetta l&apos;etichetta “%1=%2”</translation>
+    </message>
+    <message>
+        <source>Names and values are up to 63 letters, digits, dashes, dots and underscores; a domain may stand before the name.</source>
+        <translation>Nomi e valori hanno al massimo 63 lettere, cifre, trattini, punti e trattini bassi; prima del nome può stare un dominio.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses a worker that labels itself “%1”</source>
+        <translation>Kubernetes rifiuta un worker che si dà l&apos;etichetta “%1”</translation>
+    </message>
+    <message>
+        <source>Labels of kubernetes.io are its own; take a domain of yours. With one that is refused, the machine gets none at all.</source>
+        <translation>Le etichette di kubernetes.io sono le sue; prendere un dominio proprio. Con una rifiutata, la macchina non ne riceve nessuna.</translation>
+    </message>
+    <message>
+        <source>Remove the label</source>
+        <translation>Rimuovi l&apos;etichetta</translation>
+    </message>
+    <message>
+        <source>%1 is too large or too small for services; take one from /%2 to /%3</source>
+        <translation>%1 è troppo grande o troppo piccola per i servizi; prendine una da /%2 a /%3</translation>
+    </message>
+    <message>
+        <source>%1 is more than Kubernetes can give to machines; take a /%2 or a smaller one</source>
+        <translation>%1 è più di quanto Kubernetes possa dare alle macchine; prendine una /%2 o più piccola</translation>
+    </message>
+    <message>
+        <source>%1 has room for the pods of %2 machines, and there are %3; take a larger one</source>
+        <translation>%1 ha posto per i pod di %2 macchine, e sono %3; prendine una più grande</translation>
+    </message>
+    <message>
+        <source>Each machine gets a /%1 of it for its pods.</source>
+        <translation>Ogni macchina ne riceve una /%1 per i suoi pod.</translation>
+    </message>
+    <message>
+        <source>Without kube-proxy nothing leads services to their pods: flannel does not</source>
+        <translation>Senza kube-proxy nulla porta i servizi ai loro pod: flannel non lo fa</translation>
+    </message>
+    <message>
+        <source>“%1=%2” is no taint; write it like %3</source>
+        <translation>“%1=%2” non è un taint; scriverlo come %3</translation>
+    </message>
+    <message>
+        <source>Workers refuse a config with %1; move this patch to the group of the control planes</source>
+        <translation>I worker rifiutano una configurazione con %1; spostare questa modifica nel gruppo dei control plane</translation>
+    </message>
+    <message>
+        <source>“%1” is no address of a registry; write it like %2</source>
+        <translation>“%1” non è l&apos;indirizzo di un registry; scriverlo come %2</translation>
+    </message>
+    <message>
+        <source>There is no provider “%1”; known are: %2</source>
+        <translation>Il provider “%1” non esiste; quelli noti sono: %2</translation>
+    </message>
+    <message>
+        <source>%1 of memory is too little for Talos; give %2 at least</source>
+        <translation>%1 di memoria sono troppo pochi per Talos; darne almeno %2</translation>
+    </message>
+    <message>
+        <source>A system disk of %1 is too small for Talos; give %2 at least</source>
+        <translation>Un disco di sistema di %1 è troppo piccolo per Talos; dare almeno %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>A control plane should have %n core(s) or more</source>
+        <translation>
+            <numerusform>Un control plane dovrebbe avere almeno %n core</numerusform>
+            <numerusform>Un control plane dovrebbe avere almeno %n core</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There is no control plane machine; a cluster needs one at least</source>
+        <translation>Non ci sono macchine control plane; un cluster ne richiede almeno una</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n control planes bear no more failures than one fewer; take an odd number</source>
+        <translation>
+            <numerusform>%n control plane non tollera più guasti di uno in meno; scegliere un numero dispari</numerusform>
+            <numerusform>%n control plane non tollerano più guasti di uno in meno; scegliere un numero dispari</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>etcd works while more than half of its members do: %1 of %2 must live.</source>
+        <translation>etcd funziona finché funziona più della metà dei suoi membri: devono restare vivi %1 su %2.</translation>
+    </message>
+    <message>
+        <source>All control planes live on %1; when it is gone, so is the cluster</source>
+        <translation>Tutti i control plane vivono su %1; quando manca lui, manca il cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n host(s). With the control planes on several of them etcd bears the loss of one.</source>
+        <translation>
+            <numerusform>Il castello ha %n host. Con i control plane su più host etcd sopporta la perdita di uno.</numerusform>
+            <numerusform>Il castello ha %n host. Con i control plane su più host etcd sopporta la perdita di uno.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
+        <translation>“%1” non ha un host su cui vivere; indicarne uno, per esempio [home/%2]</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a data disk; write up to 34 letters, digits and dashes</source>
+        <translation>“%1” non può essere il nome di un disco dati; scrivere fino a 34 lettere, cifre e trattini</translation>
+    </message>
+    <message>
+        <source>A data disk of %1 is too small; give %2 at least</source>
+        <translation>Un disco dati di %1 è troppo piccolo; dare almeno %2</translation>
+    </message>
+    <message>
+        <source>“%1” gives no keys for disks</source>
+        <translation>“%1” non fornisce chiavi per i dischi</translation>
+    </message>
+    <message>
+        <source>Write %1, with which each machine makes the key of its own UUID, or the address of a key server like %2.</source>
+        <translation>Scrivi %1, con cui ogni macchina ricava la chiave dal proprio UUID, o l&apos;indirizzo di un server di chiavi come %2.</translation>
+    </message>
+    <message>
+        <source>Data disks stay readable under the contract v1.9; raise versions.contract, or encrypt nothing</source>
+        <translation>Con il contratto v1.9 i dischi dati restano leggibili; alza versions.contract, oppure non cifrare nulla</translation>
+    </message>
+    <message numerus="yes">
+        <source>There is no %1: “%2” has %n machine(s)</source>
+        <translation>
+            <numerusform>%1 non esiste: “%2” ha %n macchina</numerusform>
+            <numerusform>%1 non esiste: “%2” ha %n macchine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} in a group</source>
+        <translation>Nessuna macchina ha un disco dati per Longhorn; scrivere dataDisks: {longhorn: 100GiB} in un gruppo</translation>
+    </message>
+    <message numerus="yes">
+        <source>Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded</source>
+        <translation>
+            <numerusform>Solo %n macchina ha un disco dati per Longhorn, quindi i volumi restano degradati</numerusform>
+            <numerusform>Solo %n macchine hanno un disco dati per Longhorn, quindi i volumi restano degradati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Set %1 to %2</source>
+        <translation>Impostare %1 a %2</translation>
+    </message>
+    <message>
+        <source>Add host %2 and place %1 there</source>
+        <translation>Aggiungere l&apos;host %2 e collocarvi %1</translation>
+    </message>
+    <message>
+        <source>Place %1 on %2</source>
+        <translation>Collocare %1 su %2</translation>
+    </message>
+    <message>
+        <source>Spread %1 over all hosts</source>
+        <translation>Distribuisci %1 su tutti gli host</translation>
+    </message>
+    <message>
+        <source>Add network %2 and connect %1</source>
+        <translation>Aggiungere la rete %2 e collegarvi %1</translation>
+    </message>
+    <message>
+        <source>Connect %1 to %2</source>
+        <translation>Collegare %1 a %2</translation>
+    </message>
+    <message>
+        <source>Add data disks for Longhorn</source>
+        <translation>Aggiungere dischi dati per Longhorn</translation>
+    </message>
+    <message>
+        <source>“%1” is no known version; write it like %2</source>
+        <translation>“%1” non è una versione conosciuta; scriverla come %2</translation>
+    </message>
+    <message>
+        <source>There is no Talos contract %1; known are v1.%2 to v1.%3</source>
+        <translation>Non esiste un contratto Talos %1; sono noti da v1.%2 a v1.%3</translation>
+    </message>
+    <message>
+        <source>Talos %1 does not understand machine configs of the newer contract %2</source>
+        <translation>Talos %1 non comprende i machine config del contract più recente %2</translation>
+    </message>
+    <message>
+        <source>Take a newer Talos, or the contract of this one.</source>
+        <translation>Scegli un Talos più recente, o il contratto di questo.</translation>
+    </message>
+    <message>
+        <source>Talos %1 is not known; known are v1.%2 to v1.%3</source>
+        <translation>Talos %1 non è noto; le versioni note vanno da v1.%2 a v1.%3</translation>
+    </message>
+    <message>
+        <source>Take one of these.</source>
+        <translation>Scegline una di queste.</translation>
+    </message>
+    <message>
+        <source>Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4</source>
+        <translation>Talos %1 esegue Kubernetes da v1.%2 a v1.%3, non %4</translation>
+    </message>
+    <message>
+        <source>Take one of these, or another Talos.</source>
+        <translation>Scegline una di queste, o un altro Talos.</translation>
+    </message>
+    <message>
+        <source>“gitops.workloads” needs Flux; write its version as versions.flux</source>
+        <translation>“gitops.workloads” richiede Flux; scriverne la versione come versions.flux</translation>
+    </message>
+    <message>
+        <source>“cni: cilium” needs a version; write it as versions.cilium</source>
+        <translation>“cni: cilium” richiede una versione; scrivila come versions.cilium</translation>
+    </message>
+    <message>
+        <source>“components.longhorn” needs a version; write it as versions.longhorn</source>
+        <translation>“components.longhorn” richiede una versione; scriverla come versions.longhorn</translation>
+    </message>
+    <message>
+        <source>The text is not UTF-8 here; save the file in UTF-8</source>
+        <translation>Qui il testo non è UTF-8; salvare il file in UTF-8</translation>
+    </message>
+    <message>
+        <source>There is a control character here; remove it</source>
+        <translation>Qui c&apos;è un carattere di controllo; eliminarlo</translation>
+    </message>
+    <message>
+        <source>There is a lone carriage return here; end lines with a line feed</source>
+        <translation>Qui c&apos;è un ritorno a capo (CR) isolato; terminare le righe con LF</translation>
+    </message>
+    <message>
+        <source>“%1” is not a path; write keys with dots between them, for example groups.worker.count</source>
+        <translation>“%1” non è un percorso; scrivere le chiavi separate da punti, per esempio groups.worker.count</translation>
+    </message>
+    <message>
+        <source>There is no place “%1” in the document</source>
+        <translation>Nel documento non esiste la posizione “%1”</translation>
+    </message>
+    <message>
+        <source>No value can begin with this sign</source>
+        <translation>Nessun valore può iniziare con questo segno</translation>
+    </message>
+    <message>
+        <source>A key is missing here; write one before the colon</source>
+        <translation>Qui manca una chiave; scriverne una prima dei due punti</translation>
+    </message>
+    <message>
+        <source>An alias cannot be a key; write the key itself</source>
+        <translation>Un alias non può essere una chiave; scrivere la chiave stessa</translation>
+    </message>
+    <message>
+        <source>This alias stands inside the value it refers to; write the value out</source>
+        <translation>Questo alias si trova dentro il valore a cui si riferisce; scrivere il valore per esteso</translation>
+    </message>
+    <message>
+        <source>The key “%1” is not text for YAML; put it in quotes: &quot;%1&quot;</source>
+        <translation>Per YAML la chiave “%1” non è un testo; metterla tra virgolette: &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>Merging with “&lt;&lt;” is not supported; write the keys out</source>
+        <translation>L&apos;unione con “&lt;&lt;” non è supportata; scrivere le chiavi per esteso</translation>
+    </message>
+    <message>
+        <source>A list or a mapping cannot be a key; use a text</source>
+        <translation>Una lista o una mappa non può essere una chiave; usare un testo</translation>
+    </message>
+    <message numerus="yes">
+        <source>This is nested deeper than %n level(s); flatten it</source>
+        <translation>
+            <numerusform>L&apos;annidamento qui supera %n livello; appiattirlo</numerusform>
+            <numerusform>L&apos;annidamento qui supera %n livelli; appiattirlo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The key “%1” stands here twice; remove one of them</source>
+        <translation>La chiave “%1” qui compare due volte; eliminarne una</translation>
+    </message>
+    <message>
+        <source>The aliases unfold to too many values; write fewer</source>
+        <translation>Gli alias si espandono in troppi valori; scriverne meno</translation>
+    </message>
+    <message>
+        <source>This bracket is never closed; its end is a “%1”</source>
+        <translation>Questa parentesi non viene mai chiusa; la sua fine è “%1”</translation>
+    </message>
+    <message>
+        <source>This line is indented by a tab; YAML wants spaces</source>
+        <translation>Questa riga è rientrata con una tabulazione; YAML richiede spazi</translation>
+    </message>
+    <message>
+        <source>This is not valid YAML: %1</source>
+        <translation>Questo non è YAML valido: %1</translation>
+    </message>
+    <message>
+        <source>The text is larger than 16 MiB; split it</source>
+        <translation>Il testo supera 16 MiB; dividerlo</translation>
+    </message>
+    <message>
+        <source>The YAML cannot be read: %1</source>
+        <translation>Lo YAML non si può leggere: %1</translation>
+    </message>
+    <message>
+        <source>There is nothing in the text</source>
+        <translation>Il testo è vuoto</translation>
+    </message>
+    <message>
+        <source>There is a second document in the text; remove the line “---” and what follows it</source>
+        <translation>Nel testo c&apos;è un secondo documento; eliminare la riga “---” e quanto la segue</translation>
+    </message>
+    <message>
+        <source>it is a container</source>
+        <translation>è un container</translation>
+    </message>
+    <message>
+        <source>it is a template; clone it and adopt the clone</source>
+        <translation>è un template; clonarlo e adottare il clone</translation>
+    </message>
+    <message>
+        <source>it belongs to another castle (%1); destroy it there</source>
+        <translation>appartiene a un altro castello (%1); distruggerla da lì</translation>
+    </message>
+    <message>
+        <source>it is locked (%1); wait until that has ended</source>
+        <translation>è bloccata (%1); attendere che finisca</translation>
+    </message>
+    <message>
+        <source>it runs; shut it down first</source>
+        <translation>è in funzione; spegnerla prima</translation>
+    </message>
+    <message>
+        <source>it is %1 of this castle already</source>
+        <translation>è già %1 di questo castello</translation>
+    </message>
+    <message>
+        <source>%1 is VM %2 already; take that one away first</source>
+        <translation>%1 è già la VM %2; togliere prima quella</translation>
+    </message>
+    <message>
+        <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
+        <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggerla a mano</translation>
+    </message>
+    <message>
+        <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
+        <translation>anche un&apos;altra VM porta l&apos;identità di %1, vedi “castello status”; eliminare prima quella</translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) cannot be adopted: %3</source>
+        <translation>La VM %1 (%2) non può essere adottata: %3</translation>
+    </message>
+    <message>
+        <source>the castle has no machine “%1”; it has %2</source>
+        <translation>il castello non ha una macchina “%1”; ha %2</translation>
+    </message>
+    <message>
+        <source>there is no VM %1 in sight; %2</source>
+        <translation>non si vede alcuna VM %1; %2</translation>
+    </message>
+    <message>
+        <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
+        <translation>i suoi dischi devono essere come dice il castello, e qui non vengono mai toccati (%1: %2, richiesto %3); aggiungerli o ingrandirli a mano</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>a disk</comment>
+        <translation>nessuno</translation>
+    </message>
+    <message>
+        <source>VM %1 is not surely %2 although it was told so; see “castello status”</source>
+        <translation>Non è certo che la VM %1 sia %2, benché le sia stato detto; vedi “castello status”</translation>
+    </message>
+    <message>
+        <source>the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of this castle; change the address, or remove that VM</source>
+        <translation>l&apos;indirizzo %1 di %2 appartiene alla VM %3 (%4) su %5, che non è di questo castello; cambiare l&apos;indirizzo o rimuovere quella VM</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a finding and its remedy</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>machines of this castle exist and its secrets %1 are not here; restore the file from Git: without it nobody can talk to them, and new secrets would make a second cluster</source>
+        <translation>esistono macchine di questo castello e i suoi segreti %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con loro, e segreti nuovi creerebbero un secondo cluster</translation>
+    </message>
+    <message>
+        <source>the provider is not ready for this castle; nothing was done:
+%1</source>
+        <translation>il provider non è pronto per questo castello; non è stato fatto nulla:
+%1</translation>
+    </message>
+    <message>
+        <source>%1 is protected; set metadata.protected to false first</source>
+        <translation>%1 è protetto; impostare prima metadata.protected su false</translation>
+    </message>
+    <message>
+        <source>etcd cannot be backed up into the folder %1; check who owns it, its permissions and whether its disk is full or mounted read-only</source>
+        <translation>non si può salvare etcd nella cartella %1; controllare a chi appartiene, i permessi, e se il disco è pieno o montato in sola lettura</translation>
+    </message>
+    <message>
+        <source>the snapshot %1 cannot be read</source>
+        <translation>lo snapshot %1 non si può leggere</translation>
+    </message>
+    <message>
+        <source>%1 holds no whole snapshot of etcd; name another one</source>
+        <translation>%1 non contiene uno snapshot completo di etcd; indicarne un altro</translation>
+    </message>
+    <message>
+        <source>there are no secrets at %1; the first deploy makes them</source>
+        <translation>non ci sono segreti in %1; li crea la prima creazione</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>annullato</translation>
+    </message>
+    <message>
+        <source>not a healthy voter of etcd</source>
+        <translation>non è un membro votante di etcd in buona salute</translation>
+    </message>
+    <message>
+        <source>no control plane could give a snapshot of etcd; “castello status” shows how they are. If more than half of them are lost for good, “castello recover” is for that</source>
+        <translation>nessun control plane ha potuto dare uno snapshot di etcd; “castello status” mostra come stanno. Se più della metà è persa per sempre, serve “castello recover”</translation>
+    </message>
+    <message>
+        <source>%1 is being written by somebody else; wait until that is over</source>
+        <translation>qualcun altro sta scrivendo %1; attendere che finisca</translation>
+    </message>
+    <message>
+        <source>nothing can be written into the folder %1; check who owns it, its permissions and whether its disk is mounted read-only</source>
+        <translation>non si può scrivere nulla nella cartella %1; controllare a chi appartiene, i permessi, e se il disco è montato in sola lettura</translation>
+    </message>
+    <message>
+        <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
+        <translation>%1 non si è potuto scrivere per intero, e non ne è rimasto nulla; fare spazio su quel disco</translation>
+    </message>
+    <message>
+        <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
+        <translation>etcd ha la sua maggioranza, quindi non c’è nulla da recuperare e non è stato fatto nulla. “castello deploy” toglie i membri morti e crea le macchine che mancano</translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
+        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggere la sua VM ed eseguire di nuovo questo comando; non è stato fatto nulla</translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
+        <translation>%1 possono avere ancora i dati di etcd e sono la maggioranza: dare loro qualche minuto per ritrovarsi. Se non ci riusciranno mai, indicare con --from lo snapshot che deve prenderne il posto; non è stato fatto nulla</translation>
+    </message>
+    <message>
+        <source>no control plane has data of etcd, and no snapshot lies in %1; name one with --from</source>
+        <translation>nessun control plane ha dati di etcd, e in %1 non c’è alcuno snapshot; indicarne uno con --from</translation>
+    </message>
+    <message>
+        <source>%1 to come back without its data of etcd</source>
+        <translation>in attesa che %1 ritorni senza i suoi dati di etcd</translation>
+    </message>
+    <message>
+        <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
+        <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guardare la sua console, poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>%1 to take the snapshot</source>
+        <translation>in attesa che %1 prenda lo snapshot</translation>
+    </message>
+    <message>
+        <source>%1 did not take the snapshot; run this again</source>
+        <translation>%1 non ha preso lo snapshot; eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>etcd to come up on %1</source>
+        <translation>in attesa che etcd parta su %1</translation>
+    </message>
+    <message>
+        <source>etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; run this again, perhaps with another one after --from</source>
+        <translation>etcd non è partito su %1 con quello snapshot. “talosctl logs etcd” dice perché; eseguire di nuovo questo comando, eventualmente con un altro snapshot dopo --from</translation>
+    </message>
+    <message>
+        <source>the data of etcd to come from %1</source>
+        <translation>in attesa dei dati di etcd da %1</translation>
+    </message>
+    <message>
+        <source>what %1 has is kept in %2</source>
+        <translation>ciò che %1 contiene è salvato in %2</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s secrets %1 are not here; restore the file from Git: without it nobody can talk to its machines</source>
+        <translation>i segreti del castello %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con le sue macchine</translation>
+    </message>
+    <message>
+        <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
+        <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendere che risponda, o avviarla; se non risponderà mai, distruggere la sua VM. Poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
+        <translation>non c’è alcun control plane su cui recuperare etcd; “castello deploy” crea le macchine. Poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>the folder %1 cannot be made; check its permissions and the free space</source>
+        <translation>impossibile creare la cartella %1; controllarne i permessi e lo spazio libero</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; check its permissions and the free space</source>
+        <translation>%1 non si può scrivere; controllarne i permessi e lo spazio libero</translation>
+    </message>
+    <message>
+        <source>%1 is not YAML: a mistake of Castello</source>
+        <translation>%1 non è YAML: un errore di Castello</translation>
+    </message>
+    <message>
+        <source>%1 has no secrets yet: the first deploy makes them</source>
+        <translation>%1 non ha ancora segreti: li crea il primo deploy</translation>
+    </message>
+    <message>
+        <source>%1 has no cluster yet: the first deploy makes it</source>
+        <translation>%1 non ha ancora un cluster: lo crea il primo deploy</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s files cannot be kept in Git: %1</source>
+        <translation>i file del castello non si possono conservare in Git: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n commit(s) of yours</source>
+        <translation>
+            <numerusform>%n commit di chi usa questo computer</numerusform>
+            <numerusform>%n commit di chi usa questo computer</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 gets: %2</source>
+        <translation>%1 riceve: %2</translation>
+    </message>
+    <message>
+        <source>the castle names no operator who may read its secrets. “castello identity new” makes an age identity and prints its recipient; put that into secrets.operators</source>
+        <translation>il castello non indica nessun operatore che possa leggerne i segreti. “castello identity new” crea un&apos;identità age e ne stampa il destinatario; inserirlo in secrets.operators</translation>
+    </message>
+    <message>
+        <source>there is no operator&apos;s age identity in %1. “castello identity new” makes one, “castello secret set %2” stores one that you have</source>
+        <translation>%1 non contiene l&apos;identità age dell&apos;operatore. “castello identity new” ne crea una, “castello secret set %2” ne salva una già esistente</translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt gives %1 no more certificates for now: it had too many of late. For tries set components.certManager.issuer to staging; else it is asked again after the time that it names</source>
+        <translation>Let&apos;s Encrypt per ora non dà altri certificati a %1: ne ha avuti troppi di recente. Per le prove imposta components.certManager.issuer su staging; altrimenti viene richiesto di nuovo dopo l&apos;ora che indica</translation>
+    </message>
+    <message>
+        <source>the certificate of %1</source>
+        <translation>il certificato di %1</translation>
+    </message>
+    <message>
+        <source>%1 has no certificate yet, and gets it when the entry in your DNS is seen, which can take some minutes</source>
+        <translation>%1 non ha ancora un certificato, e lo riceve quando la voce nel tuo DNS è visibile, il che può richiedere qualche minuto</translation>
+    </message>
+    <message>
+        <source>%1 has no certificate yet, and gets it when the name leads to the ingress, on port 80 as well</source>
+        <translation>%1 non ha ancora un certificato, e lo riceve quando il nome porta all&apos;ingress, anche sulla porta 80</translation>
+    </message>
+    <message>
+        <source>%1 has no certificate yet: %2</source>
+        <translation>%1 non ha ancora un certificato: %2</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <comment>a value that is not there</comment>
+        <translation>nulla</translation>
+    </message>
+    <message>
+        <source>something else</source>
+        <translation>qualcos&apos;altro</translation>
+    </message>
+    <message>
+        <source>%1 is not as in Git</source>
+        <translation>%1 non è come in Git</translation>
+    </message>
+    <message>
+        <source>%1 is %2, in Git %3</source>
+        <translation>%1 è %2, in Git %3</translation>
+    </message>
+    <message>
+        <source>%1 is not there</source>
+        <translation>%1 non c&apos;è</translation>
+    </message>
+    <message>
+        <source>%1 is refused: %2</source>
+        <translation>%1 viene rifiutato: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>e %n altro</numerusform>
+            <numerusform>e altri %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is no longer in Git</source>
+        <translation>%1 non è più in Git</translation>
+    </message>
+    <message>
+        <source>it does not read the workloads repository</source>
+        <translation>non legge il repository dei workload</translation>
+    </message>
+    <message>
+        <source>it uses %1</source>
+        <translation>usa %1</translation>
+    </message>
+    <message>
+        <source>not compared: %1</source>
+        <translation>non confrontato: %1</translation>
+    </message>
+    <message>
+        <source>Flux brings about nothing on this cluster; deploy the castle first</source>
+        <translation>Flux non porta nulla su questo cluster; fai prima il deploy del castello</translation>
+    </message>
+    <message>
+        <source>Flux has no part “%1”; there are: %2</source>
+        <translation>Flux non ha una parte “%1”; ci sono: %2</translation>
+    </message>
+    <message>
+        <source>this computer does not know the server of %1, and Flux must be told whom to trust; connect to it once with ssh, compare the fingerprint, and try again</source>
+        <translation>questo computer non conosce il server di %1, e Flux deve sapere di chi fidarsi; collegati una volta con ssh, confronta l’impronta e riprova</translation>
+    </message>
+    <message>
+        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2; take that file from Git, or make a new identity with “castello identity cluster”</source>
+        <translation>l’identità age di %1, che serve al cluster per leggere i workload cifrati, non è in %2; prendi quel file da Git, o crea una nuova identità con “castello identity cluster”</translation>
+    </message>
+    <message>
+        <source>rests: somebody told Flux to leave it as it is</source>
+        <translation>in pausa: qualcuno ha detto a Flux di lasciarla com&apos;è</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation>riga %1: %2</translation>
+    </message>
+    <message>
+        <source>the workloads repository could not be read: %1</source>
+        <translation>non è stato possibile leggere il repository dei workload: %1</translation>
+    </message>
+    <message>
+        <source>Flux could not be looked at: %1</source>
+        <translation>non è stato possibile guardare Flux: %1</translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation>nessun volume</translation>
+    </message>
+    <message>
+        <source>%1 has been changing this castle since %2</source>
+        <comment>person and computer, time</comment>
+        <translation>%1 sta modificando questo castello dal %2</translation>
+    </message>
+    <message>
+        <source>%1; wait until that run is over. If that computer is gone, its word counts until %2</source>
+        <translation>%1; attendere la fine di quell&apos;esecuzione. Se quel computer non c&apos;è più, la sua parola vale fino al %2</translation>
+    </message>
+    <message>
+        <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
+        <translation>%1 è in funzione, ma il suo host %2 è tagliato fuori dagli altri; fare in modo che l’host li raggiunga di nuovo</translation>
+    </message>
+    <message>
+        <source>all services of the machine to run</source>
+        <translation>in attesa che tutti i servizi della macchina funzionino</translation>
+    </message>
+    <message>
+        <source>the iSCSI service to run</source>
+        <translation>in attesa che il servizio iSCSI sia in esecuzione</translation>
+    </message>
+    <message>
+        <source>the volume %1 to be ready</source>
+        <translation>in attesa che il volume %1 sia pronto</translation>
+    </message>
+    <message>
+        <source>the control planes together</source>
+        <translation>i control plane insieme</translation>
+    </message>
+    <message>
+        <source>the load balancers</source>
+        <translation>i load balancer</translation>
+    </message>
+    <message>
+        <source>something answers at %1, port %2, the address meant for %3</source>
+        <translation>qualcosa risponde a %1, porta %2, l’indirizzo destinato a %3</translation>
+    </message>
+    <message>
+        <source>something refuses connections at %1, the address meant for %2</source>
+        <translation>qualcosa rifiuta connessioni a %1, l’indirizzo destinato a %2</translation>
+    </message>
+    <message>
+        <source>take it away from there, or choose other addresses</source>
+        <translation>toglilo da lì, o scegli altri indirizzi</translation>
+    </message>
+    <message>
+        <source>if that is not a firewall, take the address away from there, or choose other addresses</source>
+        <translation>se non è un firewall, libera l’indirizzo, o scegli altri indirizzi</translation>
+    </message>
+    <message>
+        <source>the Image Factory could not be asked for Talos %1: %2</source>
+        <translation>non è stato possibile chiedere Talos %1 alla Image Factory: %2</translation>
+    </message>
+    <message>
+        <source>the image is ordered from this computer: it must reach the factory</source>
+        <translation>l’immagine viene ordinata da questo computer: deve raggiungere la factory</translation>
+    </message>
+    <message>
+        <source>the Image Factory does not build Talos %1</source>
+        <translation>la Image Factory non costruisce Talos %1</translation>
+    </message>
+    <message>
+        <source>choose a version that it has, up to %1</source>
+        <translation>scegli una versione che ha, fino a %1</translation>
+    </message>
+    <message>
+        <source>try again later</source>
+        <translation>riprova più tardi</translation>
+    </message>
+    <message>
+        <source>%1 in the same folder has its secrets in the same file, %2</source>
+        <translation>%1, nella stessa cartella, tiene i suoi segreti nello stesso file, %2</translation>
+    </message>
+    <message>
+        <source>give each castle a folder of its own, or another secrets.bundle</source>
+        <translation>dare a ogni castello una cartella propria, o un altro secrets.bundle</translation>
+    </message>
+    <message>
+        <source>there is no age identity in %1 that could open the castle&apos;s secrets</source>
+        <translation>non c&apos;è (%1) un&apos;identità age che possa aprire i segreti del castello</translation>
+    </message>
+    <message>
+        <source>connecting to the provider in the window makes one, and so does “castello identity new”; one that you have is kept by “castello secret set %1”</source>
+        <translation>la crea il collegamento al provider nella finestra, o “castello identity new”; una che esiste già si conserva con “castello secret set %1”</translation>
+    </message>
+    <message>
+        <source>the castle names no operator who may read its secrets</source>
+        <translation>il castello non nomina alcun operatore che possa leggerne i segreti</translation>
+    </message>
+    <message>
+        <source>none of the castle&apos;s operators is you: its secrets could not be opened here again</source>
+        <translation>nessuno degli operatori del castello sei tu: qui i suoi segreti non si potrebbero più aprire</translation>
+    </message>
+    <message>
+        <source>add your recipient to secrets.operators: %1</source>
+        <translation>aggiungere il proprio destinatario a secrets.operators: %1</translation>
+    </message>
+    <message>
+        <source>Make me an operator</source>
+        <translation>Rendimi operatore</translation>
+    </message>
+    <message>
+        <source>etcd to come from %1</source>
+        <translation>in attesa di etcd da %1</translation>
+    </message>
+    <message>
+        <source>etcd is kept in %1, %2</source>
+        <comment>file, size</comment>
+        <translation>etcd è salvato in %1, %2</translation>
+    </message>
+    <message>
+        <source>etcd had been bootstrapped</source>
+        <translation>il bootstrap di etcd era già stato eseguito</translation>
+    </message>
+    <message>
+        <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
+        <translation>un recupero di etcd è stato iniziato e non è finito; eseguire di nuovo “castello recover FILE”, poi il deploy</translation>
+    </message>
+    <message>
+        <source>a majority of etcd&apos;s members; %1 has its data</source>
+        <translation>in attesa di una maggioranza dei membri di etcd; %1 ne ha i dati</translation>
+    </message>
+    <message>
+        <source>%1 to say whether it has etcd data</source>
+        <translation>che %1 dica se ha dati di etcd</translation>
+    </message>
+    <message>
+        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
+        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo riporta; per iniziare un cluster nuovo e vuoto, distruggere il castello ed eseguire di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>time to be synced and the container runtime to be healthy</source>
+        <translation>in attesa che l&apos;ora sia sincronizzata e il container runtime sia integro</translation>
+    </message>
+    <message>
+        <source>etcd begins on %1</source>
+        <translation>etcd parte su %1</translation>
+    </message>
+    <message>
+        <source>etcd to have %1 as a voting member</source>
+        <translation>in attesa che %1 sia membro votante di etcd</translation>
+    </message>
+    <message>
+        <source>is one of %1 etcd members</source>
+        <translation>è membro di etcd (membri: %1)</translation>
+    </message>
+    <message>
+        <source>%1 has data of an etcd that the others are no members of: it was away while that was recovered. Take it out of the castle (absent: true) and deploy, then put it back and deploy again: it is made anew</source>
+        <translation>%1 ha dati di un etcd di cui gli altri non sono membri: era assente mentre veniva recuperato. Toglierla dal castello (absent: true) ed eseguire il deploy, poi rimetterla e ripetere il deploy: viene ricreata</translation>
+    </message>
+    <message>
+        <source>etcd to be well on %1</source>
+        <translation>in attesa che etcd stia bene su %1</translation>
+    </message>
+    <message>
+        <source>%1 to leave etcd</source>
+        <translation>in attesa che %1 lasci etcd</translation>
+    </message>
+    <message>
+        <source>has left etcd; %1 members remain</source>
+        <translation>ha lasciato etcd; membri rimasti: %1</translation>
+    </message>
+    <message>
+        <source>no other control plane answers; nothing was removed</source>
+        <translation>nessun altro control plane risponde; non è stato rimosso nulla</translation>
+    </message>
+    <message>
+        <source>Flux was told to leave the repository unread; “castello flux resume” lets it read again</source>
+        <translation>A Flux è stato detto di non leggere il repository; “castello flux resume” lo fa leggere di nuovo</translation>
+    </message>
+    <message>
+        <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
+        <translation>il repository dei workload non è aperto a tutti, e con https:// il cluster non ne ha la chiave; scrivere gitops.workloads.remote con ssh:// e rifare il deploy</translation>
+    </message>
+    <message>
+        <source>Flux to read the repository</source>
+        <translation>che Flux legga il repository</translation>
+    </message>
+    <message>
+        <source>Flux to read the repository: %1</source>
+        <translation>che Flux legga il repository: %1</translation>
+    </message>
+    <message>
+        <source>this deploy key to be registered at the repository&apos;s server, to read and to write: %1</source>
+        <translation>la registrazione di questa deploy key presso il server del repository, in lettura e scrittura: %1</translation>
+    </message>
+    <message>
+        <source>this deploy key to be registered at the repository&apos;s server, to read only: %1</source>
+        <translation>che questa chiave di deploy sia registrata sul server del repository, in sola lettura: %1</translation>
+    </message>
+    <message>
+        <source>Flux cannot open an encrypted file of the workloads repository: it was encrypted for other keys than the cluster&apos;s. Encrypt it for secrets.cluster as well, push it, and deploy again</source>
+        <translation>Flux non riesce ad aprire un file cifrato del repository dei workload: è stato cifrato per chiavi diverse da quella del cluster. Cifralo anche per secrets.cluster, fai push e distribuisci di nuovo</translation>
+    </message>
+    <message>
+        <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
+        <translation>Flux non riesce a leggere un file del repository dei workload; correggilo, fai push e distribuisci di nuovo</translation>
+    </message>
+    <message>
+        <source>%1 needs %2, which Flux was told to leave as it is; “castello flux resume” lets it go on</source>
+        <translation>%1 ha bisogno di %2, che a Flux è stato detto di lasciare com&apos;è; “castello flux resume” la fa proseguire</translation>
+    </message>
+    <message>
+        <source>Flux to begin with it</source>
+        <translation>che Flux inizi</translation>
+    </message>
+    <message>
+        <source>%1 to be read</source>
+        <translation>che %1 sia letto</translation>
+    </message>
+    <message>
+        <source>%1 has everything</source>
+        <translation>%1 ha già tutto</translation>
+    </message>
+    <message>
+        <source>%1 to take the changes</source>
+        <translation>che %1 accetti le modifiche</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s) changed in %1</source>
+        <translation>
+            <numerusform>%n file modificato in %1</numerusform>
+            <numerusform>%n file modificati in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Flux&apos;s own objects</source>
+        <translation>gli oggetti di Flux</translation>
+    </message>
+    <message>
+        <source>the API to take %1</source>
+        <translation>che l’API accetti %1</translation>
+    </message>
+    <message>
+        <source>%1 to run</source>
+        <translation>che %1 sia in funzione</translation>
+    </message>
+    <message>
+        <source>%1 runs</source>
+        <translation>%1 è in funzione</translation>
+    </message>
+    <message>
+        <source>reads %1</source>
+        <translation>legge %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>reads %1; has %n certificate(s) of the last cluster</source>
+        <translation>
+            <numerusform>legge %1; ha %n certificato dell&apos;ultimo cluster</numerusform>
+            <numerusform>legge %1; ha %n certificati dell&apos;ultimo cluster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>is not in Git: somebody took it out</source>
+        <translation>non è in Git: qualcuno l’ha tolto</translation>
+    </message>
+    <message>
+        <source>is ready</source>
+        <translation>è pronto</translation>
+    </message>
+    <message>
+        <source>the Kubernetes API to answer</source>
+        <translation>in attesa che l’API di Kubernetes risponda</translation>
+    </message>
+    <message>
+        <source>a control plane to hand out the kubeconfig</source>
+        <translation>in attesa che un control plane consegni il kubeconfig</translation>
+    </message>
+    <message>
+        <source>kept encrypted in %1</source>
+        <translation>conservato cifrato in %1</translation>
+    </message>
+    <message>
+        <source>the Kubernetes API to be ready at %1</source>
+        <translation>in attesa che l&apos;API Kubernetes sia pronta su %1</translation>
+    </message>
+    <message>
+        <source>answers at %1</source>
+        <translation>risponde su %1</translation>
+    </message>
+    <message>
+        <source>the Kubernetes node to be Ready</source>
+        <translation>in attesa che il nodo Kubernetes sia Ready</translation>
+    </message>
+    <message>
+        <source>the machine to say how it is</source>
+        <translation>in attesa che la macchina dica come sta</translation>
+    </message>
+    <message>
+        <source>is Ready</source>
+        <translation>è Ready</translation>
+    </message>
+    <message>
+        <source>is no Kubernetes node any more</source>
+        <translation>non è più un nodo Kubernetes</translation>
+    </message>
+    <message>
+        <source>%1 pods to leave</source>
+        <translation>in attesa che i pod escano (rimasti: %1)</translation>
+    </message>
+    <message>
+        <source>%1 to be allowed to leave: %2</source>
+        <translation>in attesa che %1 possa uscire: %2</translation>
+    </message>
+    <message>
+        <source>is empty</source>
+        <translation>è vuoto</translation>
+    </message>
+    <message>
+        <source>stays cordoned, as somebody left it</source>
+        <translation>resta in cordon, come qualcuno l’ha lasciata</translation>
+    </message>
+    <message>
+        <source>takes pods</source>
+        <translation>accetta pod</translation>
+    </message>
+    <message>
+        <source>takes pods again</source>
+        <translation>accetta di nuovo pod</translation>
+    </message>
+    <message>
+        <source>the Kubernetes node to be deleted</source>
+        <translation>in attesa che il nodo Kubernetes sia eliminato</translation>
+    </message>
+    <message>
+        <source>Flux to let go of %1</source>
+        <translation>in attesa che Flux lasci andare %1</translation>
+    </message>
+    <message>
+        <source>the workloads repository still asks for Longhorn, in lines that somebody changed: take %1 out there, and deploy again. Nothing was removed</source>
+        <translation>il repository dei workload chiede ancora Longhorn, in righe che qualcuno ha modificato: togliere lì %1 e ripetere il deploy. Non è stato rimosso nulla</translation>
+    </message>
+    <message>
+        <source>Longhorn to be uninstalled: %1</source>
+        <translation>in attesa che Longhorn sia disinstallato: %1</translation>
+    </message>
+    <message>
+        <source>Longhorn to be uninstalled</source>
+        <translation>in attesa che Longhorn sia disinstallato</translation>
+    </message>
+    <message>
+        <source>is uninstalled</source>
+        <translation>è disinstallato</translation>
+    </message>
+    <message>
+        <source>another machine answers at %1: its SMBIOS UUID is %2, not %3. Free the address, then deploy again</source>
+        <translation>a %1 risponde un&apos;altra macchina: il suo UUID SMBIOS è %2, non %3. Liberare l&apos;indirizzo, poi ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>%1 has no network card with the planned address %2; destroy and deploy it again</source>
+        <translation>%1 non ha una scheda di rete con l&apos;indirizzo pianificato %2; distruggere la macchina e ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>%1 has no disk of %2 as planned; destroy and deploy it again</source>
+        <translation>%1 non ha un disco da %2 come pianificato; distruggere la macchina e ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>the secrets for %1 are not there; deploy again</source>
+        <translation>i segreti per %1 non ci sono; ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
+        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla e rifare il piano</translation>
+    </message>
+    <message>
+        <source>the operator&apos;s identity from the key store</source>
+        <translation>in attesa dell&apos;identità dell&apos;operatore dall&apos;archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>the secrets are there</source>
+        <translation>i segreti ci sono</translation>
+    </message>
+    <message>
+        <source>made and encrypted: %1</source>
+        <translation>creati e cifrati: %1</translation>
+    </message>
+    <message>
+        <source>%1 to take the castle&apos;s files</source>
+        <translation>che %1 prenda i file del castello</translation>
+    </message>
+    <message>
+        <source>%1; kept at %2</source>
+        <translation>%1; conservati su %2</translation>
+    </message>
+    <message>
+        <source>%1; not kept in Git: %2</source>
+        <translation>%1; non conservati in Git: %2</translation>
+    </message>
+    <message>
+        <source>the cluster to tell its certificates</source>
+        <translation>che il cluster riferisca i suoi certificati</translation>
+    </message>
+    <message>
+        <source>the certificates of this cluster may not be kept, and the next one has to ask for new ones: %1</source>
+        <translation>i certificati di questo cluster potrebbero non essere conservati, e il prossimo dovrà chiederne di nuovi: %1</translation>
+    </message>
+    <message>
+        <source>goes on without</source>
+        <translation>prosegue senza</translation>
+    </message>
+    <message>
+        <source>there are none</source>
+        <translation>non ce ne sono</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n kept</source>
+        <translation>
+            <numerusform>%n conservato</numerusform>
+            <numerusform>%n conservati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not in the castle any more; plan again</source>
+        <translation>%1 non è più nel castello; rifare il piano</translation>
+    </message>
+    <message>
+        <source>another machine answers in place of %1; nothing was sent to it</source>
+        <translation>al posto di %1 risponde un’altra macchina; non le è stato inviato nulla</translation>
+    </message>
+    <message>
+        <source>the address of %1 is not known; plan again</source>
+        <translation>l&apos;indirizzo di %1 non è noto; rifare il piano</translation>
+    </message>
+    <message>
+        <source>the Talos API to answer at %1</source>
+        <translation>in attesa che l&apos;API Talos risponda su %1</translation>
+    </message>
+    <message>
+        <source>has its config already</source>
+        <translation>ha già la sua configurazione</translation>
+    </message>
+    <message>
+        <source>waits for its config at %1</source>
+        <translation>attende la configurazione su %1</translation>
+    </message>
+    <message>
+        <source>takes the config that an earlier run sent</source>
+        <translation>prende la configurazione inviata da un&apos;esecuzione precedente</translation>
+    </message>
+    <message>
+        <source>%1 does not wait for its config any more; deploy again</source>
+        <translation>%1 non attende più la sua configurazione; ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>the machine to check the config</source>
+        <translation>in attesa che la macchina controlli la configurazione</translation>
+    </message>
+    <message>
+        <source>the machine to take the config</source>
+        <translation>in attesa che la macchina accetti la configurazione</translation>
+    </message>
+    <message>
+        <source>took its config</source>
+        <translation>ha accettato la configurazione</translation>
+    </message>
+    <message>
+        <source>the Talos API to answer with the cluster&apos;s certificate</source>
+        <translation>in attesa che l&apos;API Talos risponda con il certificato del cluster</translation>
+    </message>
+    <message>
+        <source>runs Talos %1</source>
+        <translation>esegue Talos %1</translation>
+    </message>
+    <message>
+        <source>the Talos API to answer with the cluster&apos;s certificate; it says: %1</source>
+        <translation>in attesa che l&apos;API Talos risponda con il certificato del cluster; dice: %1</translation>
+    </message>
+    <message>
+        <source>takes its new config when it starts again</source>
+        <translation>prenderà la nuova configurazione al prossimo avvio</translation>
+    </message>
+    <message>
+        <source>has its new config</source>
+        <translation>ha la nuova configurazione</translation>
+    </message>
+    <message>
+        <source>the machines are gone, but what is listed above is still there.</source>
+        <translation>le macchine non ci sono più, ma ciò che è elencato sopra c&apos;è ancora.</translation>
+    </message>
+    <message>
+        <source>the run ended well, yet the world is not as the castle says; see the plan above and deploy again</source>
+        <translation>l&apos;esecuzione è terminata bene, ma il mondo non è come dice il castello; vedere il piano qui sopra e ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>the run ended well, yet something of the castle is there again; see the plan above and destroy again</source>
+        <translation>l&apos;esecuzione è terminata bene, ma qualcosa del castello è di nuovo presente; vedere il piano qui sopra e ripetere la distruzione</translation>
+    </message>
+    <message>
+        <source>the copy of the repository in %1 cannot be used; delete that folder, and see that there is room on the disk</source>
+        <translation>la copia del repository in %1 non è utilizzabile; elimina quella cartella e controlla che ci sia spazio sul disco</translation>
+    </message>
+    <message>
+        <source>%1 does not let us in; load a key that may into the ssh-agent (ssh-add), or register yours there</source>
+        <translation>%1 non ci lascia entrare; carica nell’ssh-agent una chiave autorizzata (ssh-add), o registra lì la tua</translation>
+    </message>
+    <message>
+        <source>%1 does not let us in; keep a token that may with “castello secret set NAME”, and name it in the castle as the repository&apos;s credentials</source>
+        <translation>%1 non ci lascia entrare; conservare un token autorizzato con “castello secret set NOME” e indicarlo nel castello come credentials del repository</translation>
+    </message>
+    <message>
+        <source>this computer does not know the server of %1; connect to it once with ssh, compare the fingerprint, and try again</source>
+        <translation>questo computer non conosce il server di %1; collegati una volta con ssh, confronta l’impronta e riprova</translation>
+    </message>
+    <message>
+        <source>this computer does not trust the certificate of %1; if it is your server&apos;s own, add its authority to those of the system</source>
+        <translation>questo computer non si fida del certificato di %1; se è quello del proprio server, aggiungere la sua autorità a quelle del sistema</translation>
+    </message>
+    <message>
+        <source>somebody changed %1 meanwhile; try again</source>
+        <translation>qualcuno ha modificato %1 nel frattempo; riprova</translation>
+    </message>
+    <message>
+        <source>there is no repository %1, or we may not see it; make an empty one there, or correct gitops in the castle</source>
+        <translation>non c’è nessun repository %1, o non possiamo vederlo; creane uno vuoto, o correggi gitops nel castello</translation>
+    </message>
+    <message>
+        <source>%1 does not take the change; see what protects the branch %2 there</source>
+        <translation>%1 non accetta la modifica; controlla che cosa protegge lì il ramo %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached; check the address and this computer&apos;s network</source>
+        <translation>%1 non è raggiungibile; controlla l’indirizzo e la rete di questo computer</translation>
+    </message>
+    <message>
+        <source>the repository in %1 cannot be used; see what “git status” says there</source>
+        <translation>il repository in %1 non si può usare; vedere che cosa vi dice “git status”</translation>
+    </message>
+    <message>
+        <source>the castle lies in the repository %1, which is no clone of %2; correct gitops.infrastructure.remote, or move the castle&apos;s files</source>
+        <translation>il castello si trova nel repository %1, che non è un clone di %2; correggere gitops.infrastructure.remote, oppure spostare i file del castello</translation>
+    </message>
+    <message>
+        <source>%1 is not on the branch “%2”, where the castle&apos;s files are to be kept; check that branch out, or correct gitops.infrastructure.branch</source>
+        <translation>%1 non è sul branch “%2”, dove vanno conservati i file del castello; passare a quel branch, oppure correggere gitops.infrastructure.branch</translation>
+    </message>
+    <message>
+        <source>Git is told to ignore %1, without which nobody else can reach the castle; take it out of .gitignore, or gitops.infrastructure out of the castle</source>
+        <translation>a Git è stato detto di ignorare %1, senza il quale nessun altro può raggiungere il castello; toglierlo da .gitignore, oppure togliere gitops.infrastructure dal castello</translation>
+    </message>
+    <message>
+        <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
+        <translation>a Git è stato detto di modificare %1 lungo la strada (.gitattributes, filter=%2), cosa che Castello non sa fare; togliere gitops.infrastructure dal castello e fare da sé il commit dei suoi file</translation>
+    </message>
+    <message>
+        <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
+        <translation>%1 ha commit che mancano a %2; prenderli lì (git pull) e riprovare</translation>
+    </message>
+    <message>
+        <source>%1 has files already, and %2 is no clone of it; clone it, and move the castle&apos;s files into the clone</source>
+        <translation>%1 contiene già dei file, e %2 non ne è un clone; clonarlo e spostare i file del castello nel clone</translation>
+    </message>
+    <message>
+        <source>A line break or control character stands in a request or its credentials; enter them again without it.</source>
+        <translation>La richiesta o le sue credenziali contengono un&apos;interruzione di riga o un carattere di controllo; inserirle di nuovo senza.</translation>
+    </message>
+    <message>
+        <source>“%1” is no address that can be used; write it as https://HOST or https://HOST:PORT.</source>
+        <translation>“%1” non è un indirizzo utilizzabile; scriverlo come https://HOST o https://HOST:PORT.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation>Impossibile leggere %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>Impossibile scrivere %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; is the disk full?</source>
+        <translation>Impossibile scrivere %1; il disco è pieno?</translation>
+    </message>
+    <message>
+        <source>The request to %1 was cancelled.</source>
+        <translation>La richiesta a %1 è stata annullata.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 could not be reached within %n second(s); check the address and that the server runs.</source>
+        <translation>
+            <numerusform>%1 non è raggiungibile entro %n secondo; controllare l&apos;indirizzo e che il server sia attivo.</numerusform>
+            <numerusform>%1 non è raggiungibile entro %n secondi; controllare l&apos;indirizzo e che il server sia attivo.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
+        <translation>%1, porta %2, non è raggiungibile; controllare l&apos;indirizzo e che il server sia acceso.</translation>
+    </message>
+    <message>
+        <source>%1 took the request, but its answer was lost; whether it was done has to be looked up.</source>
+        <translation>%1 ha accettato la richiesta, ma la risposta è andata persa; occorre verificare se è stata eseguita.</translation>
+    </message>
+    <message numerus="yes">
+        <source>no answer within %n second(s)</source>
+        <translation>
+            <numerusform>nessuna risposta entro %n secondo</numerusform>
+            <numerusform>nessuna risposta entro %n secondi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 did not answer within %n second(s).</source>
+        <translation>
+            <numerusform>%1 non ha risposto entro %n secondo.</numerusform>
+            <numerusform>%1 non ha risposto entro %n secondi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 broke the connection off before it had answered.</source>
+        <translation>%1 ha interrotto la connessione prima di rispondere.</translation>
+    </message>
+    <message>
+        <source>%1 did not take the whole of %2; it may lack room, or we the right to put a file there.</source>
+        <translation>%1 non ha accettato %2 per intero; forse manca spazio, o il diritto di mettervi un file.</translation>
+    </message>
+    <message>
+        <source>The look at %1 was cancelled.</source>
+        <translation>Il controllo di %1 è stato annullato.</translation>
+    </message>
+    <message>
+        <source>%1, port %2, did not answer in time; check the address, and that no firewall stands between.</source>
+        <translation>%1, porta %2, non ha risposto in tempo; controllare l&apos;indirizzo e che non ci sia un firewall in mezzo.</translation>
+    </message>
+    <message>
+        <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
+        <translation>%1, porta %2, non parla HTTPS; di solito la porta è %3.</translation>
+    </message>
+    <message>
+        <source>%1 refused the connection after it had shown its certificate; the client certificate is probably not one of this cluster.</source>
+        <translation>%1 ha rifiutato la connessione dopo aver mostrato il suo certificato; probabilmente il certificato client non è di questo cluster.</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached; check the address and that the server runs.</source>
+        <translation>%1 non è raggiungibile; controllare l&apos;indirizzo e che il server sia attivo.</translation>
+    </message>
+    <message>
+        <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
+        <translation>%1 appartiene a questo cluster, ma il suo certificato (impronta %2) è intestato a un altro nome o indirizzo. Il cluster lo rinnova poco dopo aver preso una nuova configurazione; se resta così, controlla che l’indirizzo sia quello giusto.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is trusted, but made out for another name; use a name that it carries, or set its fingerprint to %2.</source>
+        <translation>Il certificato di %1 è attendibile, ma emesso per un altro nome; usare un nome che vi compare, o impostarne l&apos;impronta a %2.</translation>
+    </message>
+    <message>
+        <source>%1 shows another certificate than the pinned one. If it was renewed and you trust it, set the fingerprint to %2.</source>
+        <translation>%1 mostra un certificato diverso da quello fissato. Se è stato rinnovato ed è attendibile, impostare l&apos;impronta a %2.</translation>
+    </message>
+    <message>
+        <source>%1 shows a certificate that the pinned authority did not sign, or that is not valid now (fingerprint %2); check that the address belongs to this server. If its authority was made anew and you trust it, pin that one.</source>
+        <translation>%1 mostra un certificato che l&apos;autorità fissata non ha firmato, o che ora non è valido (impronta %2); controllare che l&apos;indirizzo sia di questo server. Se la sua autorità è stata rifatta ed è fidata, fissare quella.</translation>
+    </message>
+    <message>
+        <source>%1 shows a certificate that the cluster&apos;s own authority did not sign (fingerprint %2); check that the address belongs to this cluster and that the secrets bundle is its own.</source>
+        <translation>%1 mostra un certificato che l&apos;autorità del cluster non ha firmato (impronta %2); controllare che l&apos;indirizzo appartenga a questo cluster e che il bundle dei segreti sia il suo.</translation>
+    </message>
+    <message>
+        <source>%1 shows a certificate that this computer does not trust. If it is your server, set its fingerprint to %2 after comparing it with the one that the server itself shows.</source>
+        <translation>%1 mostra un certificato che questo computer non considera attendibile. Se il server è il proprio, impostarne l&apos;impronta a %2 dopo averla confrontata con quella mostrata dal server stesso.</translation>
+    </message>
+    <message>
+        <source>“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…</source>
+        <translation>“%1” non è un&apos;impronta SHA-256; scriverla come 32 coppie di cifre esadecimali: AA:BB:…</translation>
+    </message>
+    <message>
+        <source>The image factory %1 does not say which versions it has; try again later.</source>
+        <translation>La Image Factory %1 non dice quali versioni ha; riprova più tardi.</translation>
+    </message>
+    <message>
+        <source>The image factory %1 refuses the schematic; check the system extensions and kernel arguments.</source>
+        <translation>L&apos;Image Factory %1 rifiuta lo schematic; controllare le estensioni di sistema e gli argomenti del kernel.</translation>
+    </message>
+    <message>
+        <source>The image factory %1 did not register the schematic; try again later.</source>
+        <translation>L&apos;Image Factory %1 non ha registrato lo schematic; riprovare più tardi.</translation>
+    </message>
+    <message>
+        <source>The image factory %1 makes another image of the schematic than was planned; use a factory without a login.</source>
+        <translation>L&apos;Image Factory %1 ricava dallo schematic un&apos;immagine diversa da quella pianificata; usare una factory senza login.</translation>
+    </message>
+    <message>
+        <source>The image factory %1 knows no such image; check the Talos version.</source>
+        <translation>L&apos;Image Factory %1 non conosce questa immagine; controllare la versione di Talos.</translation>
+    </message>
+    <message>
+        <source>The image factory %1 cannot make the image now; try again later.</source>
+        <translation>L&apos;Image Factory %1 non può creare l&apos;immagine adesso; riprovare più tardi.</translation>
+    </message>
+    <message>
+        <source>The image factory %1 does not hand out the image; try again later.</source>
+        <translation>La image factory %1 non fornisce l&apos;immagine; riprovare più tardi.</translation>
+    </message>
+    <message>
+        <source>The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again from a control plane.</source>
+        <translation>Il kubeconfig non è utilizzabile: “%1” manca o è errato; scaricarlo di nuovo da un control plane.</translation>
+    </message>
+    <message>
+        <source>line %1</source>
+        <translation>riga %1</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 is not ready yet; wait and try again.</source>
+        <translation>L&apos;API Kubernetes su %1 non è ancora pronta; attendere e riprovare.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s) still run on %1; see what holds them, then try again.</source>
+        <translation>
+            <numerusform>%n pod è ancora in esecuzione su %1; verificare che cosa lo trattiene, poi riprovare.</numerusform>
+            <numerusform>%n pod sono ancora in esecuzione su %1; verificare che cosa li trattiene, poi riprovare.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.</source>
+        <translation>L&apos;API Kubernetes su %1 non lo consente; scaricare un nuovo kubeconfig.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 does not have this object.</source>
+        <translation>L&apos;API Kubernetes su %1 non ha questo oggetto.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 cannot do this now; wait and try again.</source>
+        <translation>L&apos;API Kubernetes su %1 non può farlo adesso; attendere e riprovare.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 does not accept this request.</source>
+        <translation>L&apos;API Kubernetes su %1 non accetta questa richiesta.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 is not ready to answer; wait and try again.</source>
+        <translation>L&apos;API Kubernetes su %1 non è pronta a rispondere; attendere e riprovare.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 did not say whether it was done; look before repeating it.</source>
+        <translation>L&apos;API Kubernetes su %1 non ha detto se l&apos;operazione è stata eseguita; verificare prima di ripeterla.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 failed; its own words follow.</source>
+        <translation>L&apos;API Kubernetes su %1 ha fallito; segue il suo messaggio.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API gave an answer that is no JSON; check that the endpoint is a Kubernetes API.</source>
+        <translation>L&apos;API Kubernetes ha dato una risposta che non è JSON; controllare che l&apos;endpoint sia un&apos;API Kubernetes.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 knows no objects of the kind %2.</source>
+        <translation>L’API Kubernetes su %1 non conosce oggetti di tipo %2.</translation>
+    </message>
+    <message>
+        <source>%1 has no id, so its machines could not be told from other castles&apos;. “castello new FILE --from THIS” writes a copy with an id; or rehearse this one with --provider lab</source>
+        <translation>%1 non ha un id, quindi le sue macchine non si distinguerebbero da quelle di altri castelli. “castello new FILE --from THIS” ne scrive una copia con un id; oppure provare questo con --provider lab</translation>
+    </message>
+    <message>
+        <source>%1 is an example; write the address of your repository into the castle</source>
+        <translation>%1 è un esempio; scrivere nel castello l&apos;indirizzo del proprio repository</translation>
+    </message>
+    <message>
+        <source>%1 has no entry “%2”; %3</source>
+        <translation>%1 non ha una voce “%2”; %3</translation>
+    </message>
+    <message>
+        <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
+        <translation>“%1” in %2 è conservato per %3, quindi non è stato inviato a %4, indicato dal castello. Se anche quello è un tuo server, eseguire: castello secret allow %5 https://%4</translation>
+    </message>
+    <message>
+        <source>“%1” was never used; make a plan first, then it is kept for %2</source>
+        <translation>“%1” non è mai stato usato; fare prima un piano, poi sarà conservato per %2</translation>
+    </message>
+    <message>
+        <source>The data centre restricts tags, and “%1” is not among those that are allowed; as the administrator add it under Datacenter, Options, User Tag Access, or set that to “free”.</source>
+        <translation>Il datacenter limita i tag, e “%1” non è tra quelli ammessi; come amministratore aggiungerlo in Datacenter, Options, User Tag Access, o impostare “free”.</translation>
+    </message>
+    <message>
+        <source>The token lacks the right %2 on %1. “castello provider check” prints the commands that give what a deploy needs; by hand, give it to the token, and to its user only if that one is there for Castello alone.</source>
+        <translation>Al token manca il diritto %2 su %1. “castello provider check” stampa i comandi che danno ciò che serve a un deploy; a mano, darlo al token, e al suo utente solo se esiste unicamente per Castello.</translation>
+    </message>
+    <message>
+        <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
+        <translation>Il token non può farlo; “castello provider check” dice quale diritto manca e come darlo.</translation>
+    </message>
+    <message>
+        <source>The VM is locked (%1); wait until that has ended, or have an administrator unlock the VM.</source>
+        <translation>La VM è bloccata (%1); attendere la fine del blocco, o farla sbloccare da un amministratore.</translation>
+    </message>
+    <message>
+        <source>Something else is at work on the VM or the storage; try again when it has ended.</source>
+        <translation>Qualcos&apos;altro sta lavorando sulla VM o sullo storage; riprovare quando avrà finito.</translation>
+    </message>
+    <message>
+        <source>The VM&apos;s configuration was changed meanwhile; look at it and try again.</source>
+        <translation>Nel frattempo la configurazione della VM è stata modificata; controllarla e riprovare.</translation>
+    </message>
+    <message>
+        <source>What was to be made exists already; look at whose it is.</source>
+        <translation>Quanto si doveva creare esiste già; verificare a chi appartiene.</translation>
+    </message>
+    <message>
+        <source>The template&apos;s storage cannot hold linked clones; write “linkedClone: false”, or move the template&apos;s disk to another storage.</source>
+        <translation>L’archivio del template non può contenere cloni collegati; scrivi “linkedClone: false”, o sposta il disco del template su un altro archivio.</translation>
+    </message>
+    <message>
+        <source>The VM runs already.</source>
+        <translation>La VM è già in esecuzione.</translation>
+    </message>
+    <message>
+        <source>It cannot be taken away while it runs, is protected or is in use.</source>
+        <translation>Non si può eliminare mentre è in esecuzione, protetto o in uso.</translation>
+    </message>
+    <message>
+        <source>The Proxmox server knows no host of that name; correct it in the castle.</source>
+        <translation>Il server Proxmox non conosce un host con quel nome; correggerlo nel castello.</translation>
+    </message>
+    <message>
+        <source>What was asked for does not exist on the Proxmox server.</source>
+        <translation>Quanto richiesto non esiste sul server Proxmox.</translation>
+    </message>
+    <message>
+        <source>The Proxmox cluster has no quorum and changes nothing now; bring enough of its hosts back.</source>
+        <translation>Il cluster Proxmox non ha quorum e ora non modifica nulla; riportare in funzione abbastanza dei suoi host.</translation>
+    </message>
+    <message>
+        <source>The storage has no space left; make room there and run again.</source>
+        <translation>L’archivio non ha più spazio; fai posto lì e riesegui.</translation>
+    </message>
+    <message>
+        <source>The task was broken off, as happens when the host restarts; what it did has to be looked up. Run again to go on.</source>
+        <translation>L’attività è stata interrotta, come accade quando l’host si riavvia; bisogna guardare che cosa ha fatto. Riesegui per proseguire.</translation>
+    </message>
+    <message>
+        <source>Proxmox could not do it: %1</source>
+        <translation>Proxmox non ha potuto farlo: %1</translation>
+    </message>
+    <message>
+        <source>Proxmox refused a value: %1</source>
+        <translation>Proxmox ha rifiutato un valore: %1</translation>
+    </message>
+    <message>
+        <source>The token was refused by %1; check that it is complete (USER@REALM!ID=SECRET), exists and has not expired.</source>
+        <translation>Il token è stato rifiutato da %1; controllare che sia completo (USER@REALM!ID=SECRET), che esista e che non sia scaduto.</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach the host that this is about; check that the host is up.</source>
+        <translation>%1 non riesce a raggiungere l&apos;host interessato; controllare che l&apos;host sia attivo.</translation>
+    </message>
+    <message>
+        <source>%1 passed the request on and got no answer; whether it was done has to be looked up.</source>
+        <translation>%1 ha inoltrato la richiesta senza ricevere risposta; occorre verificare se è stata eseguita.</translation>
+    </message>
+    <message>
+        <source>task %1 %2</source>
+        <translation>task %1 %2</translation>
+    </message>
+    <message>
+        <source>%1 refused the login; check user name, realm (root@pam, name@pve) and password, and the code if one was asked for.</source>
+        <translation>%1 ha rifiutato l&apos;accesso; controllare nome utente, realm (root@pam, nome@pve) e password, e il codice se è stato chiesto.</translation>
+    </message>
+    <message>
+        <source>%1 did not answer the login; try again.</source>
+        <translation>%1 non ha risposto all&apos;accesso; riprovare.</translation>
+    </message>
+    <message>
+        <source>The second factor of %1 works in a browser only; make an API token and use that.</source>
+        <translation>Il secondo fattore di %1 funziona solo in un browser; creare un token API e usare quello.</translation>
+    </message>
+    <message>
+        <source>%1 wants the second factor of %2, and nobody is there to ask; use an API token, or start it yourself.</source>
+        <translation>%1 vuole il secondo fattore di %2 e non c&apos;è nessuno a cui chiederlo; usare un token API, o avviarlo di persona.</translation>
+    </message>
+    <message>
+        <source>The Proxmox credentials are not complete; enter a token as USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as USER@REALM:PASSWORD.</source>
+        <translation>Le credenziali di Proxmox non sono complete; inserire un token come UTENTE@REALM!ID=SEGRETO, per esempio castello@pve!app=…, o una persona come UTENTE@REALM:PASSWORD.</translation>
+    </message>
+    <message>
+        <source>%1 does not answer as a Proxmox server does; check the address and the port.</source>
+        <translation>%1 non risponde come un server Proxmox; controllare l&apos;indirizzo e la porta.</translation>
+    </message>
+    <message>
+        <source>The login to %1 was cancelled.</source>
+        <translation>L&apos;accesso a %1 è stato annullato.</translation>
+    </message>
+    <message>
+        <source>The login to %1 took too long; try again.</source>
+        <translation>L&apos;accesso a %1 ha richiesto troppo tempo; riprovare.</translation>
+    </message>
+    <message>
+        <source>The server has been out of reach for minutes, so that nobody knows how the task %1 %2 ended. Once it answers again, run this again: it looks first.</source>
+        <translation>Il server è irraggiungibile da minuti, quindi nessuno sa come sia finita l&apos;operazione %1 %2. Quando risponde di nuovo, ripetere: prima viene controllato lo stato.</translation>
+    </message>
+    <message>
+        <source>The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.</source>
+        <translation>Il task %1 %2 non è ancora terminato e prosegue. Controllarlo sul server Proxmox.</translation>
+    </message>
+    <message>
+        <source>VM %1 on %2</source>
+        <translation>VM %1 su %2</translation>
+    </message>
+    <message>
+        <source>%1 does not take the login of %2 any more; start it again to log in anew.</source>
+        <translation>%1 non accetta più l&apos;accesso di %2; avviarlo di nuovo per accedere da capo.</translation>
+    </message>
+    <message>
+        <source>creates VM %1</source>
+        <translation>crea la VM %1</translation>
+    </message>
+    <message>
+        <source>clones VM %1</source>
+        <translation>clona la VM %1</translation>
+    </message>
+    <message>
+        <source>starts VM %1</source>
+        <translation>avvia la VM %1</translation>
+    </message>
+    <message>
+        <source>stops VM %1</source>
+        <translation>ferma la VM %1</translation>
+    </message>
+    <message>
+        <source>shuts VM %1 down</source>
+        <translation>spegne la VM %1</translation>
+    </message>
+    <message>
+        <source>restarts VM %1</source>
+        <translation>riavvia la VM %1</translation>
+    </message>
+    <message>
+        <source>destroys VM %1</source>
+        <translation>distrugge la VM %1</translation>
+    </message>
+    <message>
+        <source>moves VM %1 to another host</source>
+        <translation>sposta la VM %1 su un altro host</translation>
+    </message>
+    <message>
+        <source>takes a snapshot of VM %1</source>
+        <translation>crea uno snapshot della VM %1</translation>
+    </message>
+    <message>
+        <source>grows a disk of VM %1</source>
+        <translation>ingrandisce un disco della VM %1</translation>
+    </message>
+    <message>
+        <source>backs VM %1 up</source>
+        <translation>fa il backup della VM %1</translation>
+    </message>
+    <message>
+        <source>downloads %1</source>
+        <translation>scarica %1</translation>
+    </message>
+    <message>
+        <source>this computer to download the image: %1 %</source>
+        <translation>che questo computer scarichi l&apos;immagine: %1 %</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>impossibile scrivere %1</translation>
+    </message>
+    <message>
+        <source>this computer to download the image for another host</source>
+        <translation>che questo computer scarichi l&apos;immagine per un altro host</translation>
+    </message>
+    <message>
+        <source>the folder %1 cannot be made</source>
+        <translation>impossibile creare la cartella %1</translation>
+    </message>
+    <message>
+        <source>a task on %1 that brings an image</source>
+        <translation>un&apos;operazione su %1 che porta un&apos;immagine</translation>
+    </message>
+    <message>
+        <source>the image is still being copied to %1; deploy again when it is there</source>
+        <translation>l’immagine si sta ancora copiando su %1; ripetere il deploy quando è arrivata</translation>
+    </message>
+    <message>
+        <source>the image to be copied to %1</source>
+        <translation>in attesa che l’immagine sia copiata su %1</translation>
+    </message>
+    <message>
+        <source>what became of the image; an answer was lost</source>
+        <translation>di sapere che ne è dell&apos;immagine; una risposta è andata persa</translation>
+    </message>
+    <message>
+        <source>%1 to download the image</source>
+        <translation>in attesa che %1 scarichi l&apos;immagine</translation>
+    </message>
+    <message>
+        <source>the image to be sent to %1: %2 %</source>
+        <translation>l&apos;invio dell&apos;immagine a %1: %2 %</translation>
+    </message>
+    <message>
+        <source>half of the image lies on %1, left by a copy that was broken off; remove %2 there and deploy again</source>
+        <translation>su %1 c’è mezza immagine, lasciata da una copia interrotta; eliminare lì %2 e ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>another way: %1 cannot reach the Image Factory</source>
+        <translation>un&apos;altra via: %1 non raggiunge la Image Factory</translation>
+    </message>
+    <message>
+        <source>lies on %1</source>
+        <translation>si trova su %1</translation>
+    </message>
+    <message>
+        <source>the Image Factory to know the schematic</source>
+        <translation>in attesa che l&apos;Image Factory conosca lo schematic</translation>
+    </message>
+    <message>
+        <source>the Image Factory to build the image</source>
+        <translation>in attesa che l&apos;Image Factory crei l&apos;immagine</translation>
+    </message>
+    <message>
+        <source>the download ended well and the image is not on %1; look at the task in Proxmox</source>
+        <translation>il download è terminato bene ma l&apos;immagine non è su %1; controllare il task in Proxmox</translation>
+    </message>
+    <message>
+        <source>If another cluster uses the same storage, or the host was set up anew, disks with this VMID may be somebody else&apos;s. Remove them by hand only if no cluster on that storage has a VM with this VMID and nobody needs what is on them.</source>
+        <translation>Se un altro cluster usa lo stesso storage, o l&apos;host è stato reinstallato, i dischi con questo VMID possono essere di qualcun altro. Rimuoverli a mano solo se nessun cluster su quello storage ha una VM con questo VMID e a nessuno serve ciò che contengono.</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 su %2</translation>
+    </message>
+    <message>
+        <source>VM %1 in the pool %2</source>
+        <translation>VM %1 nel pool %2</translation>
+    </message>
+    <message>
+        <source>the host %1 has no storage %2</source>
+        <translation>l&apos;host %1 non ha uno storage %2</translation>
+    </message>
+    <message>
+        <source>it has: %1</source>
+        <translation>ha: %1</translation>
+    </message>
+    <message>
+        <source>the storage %1 is not active on %2</source>
+        <translation>lo storage %1 non è attivo su %2</translation>
+    </message>
+    <message>
+        <source>“pvesm status” on that host says why</source>
+        <translation>“pvesm status” su quell&apos;host ne indica il motivo</translation>
+    </message>
+    <message>
+        <source>the disks on %1 take %2, and %3 has %4 left</source>
+        <translation>i dischi su %1 occupano %2, e a %3 restano %4</translation>
+    </message>
+    <message>
+        <source>this storage gives every disk its whole size at once; make room, or smaller disks</source>
+        <translation>questo storage assegna subito a ogni disco tutta la sua dimensione; fai spazio, o riduci i dischi</translation>
+    </message>
+    <message>
+        <source>the disks on %1 may grow to %2, and %3 has %4 left</source>
+        <translation>i dischi su %1 possono crescere fino a %2, e a %3 restano %4</translation>
+    </message>
+    <message>
+        <source>thin storage takes them until it is full; make room, or smaller disks</source>
+        <translation>uno storage thin li accetta finché non è pieno; liberare spazio, o ridurre i dischi</translation>
+    </message>
+    <message>
+        <source>the storage %1 does not take “%2”</source>
+        <translation>lo storage %1 non accetta “%2”</translation>
+    </message>
+    <message>
+        <source>allow it with “pvesm set %1 --content %2”</source>
+        <translation>consentirlo con “pvesm set %1 --content %2”</translation>
+    </message>
+    <message numerus="yes">
+        <source>the host %1 has %n core(s), fewer than %2 shall have</source>
+        <translation>
+            <numerusform>l’host %1 ha %n core, meno di quanti ne avrà %2</numerusform>
+            <numerusform>l’host %1 ha %n core, meno di quanti ne avrà %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Proxmox does not start such a VM; give it fewer cores, or another host</source>
+        <translation>Proxmox non avvia una VM così; assegnale meno core, o un altro host</translation>
+    </message>
+    <message>
+        <source>the processor of %1 lacks %2</source>
+        <translation>al processore di %1 manca %2</translation>
+    </message>
+    <message>
+        <source>Talos needs x86-64-v2; place the machines on a host with a newer processor, or, when this host is a VM itself, give it the CPU type “host”</source>
+        <translation>Talos richiede x86-64-v2; metti le macchine su un host con un processore più recente o, se questo host è a sua volta una VM, assegnale il tipo di CPU “host”</translation>
+    </message>
+    <message>
+        <source>the machines on %1 take %2 of memory; it has %3, of which %4 are free</source>
+        <translation>le macchine su %1 occupano %2 di memoria; ne ha %3, di cui %4 liberi</translation>
+    </message>
+    <message>
+        <source>stop other VMs there, give the machines less memory, or place some on another host</source>
+        <translation>ferma altre VM lì, assegna meno memoria alle macchine, o mettine alcune su un altro host</translation>
+    </message>
+    <message>
+        <source>%1 keeps the rights that it has. What it lacks itself, its token lacks, too; a token of a user made for Castello, like castello@pve!app, has all that it is given</source>
+        <translation>%1 conserva i diritti che ha. Ciò che manca a lui manca anche al suo token; un token di un utente creato per Castello, come castello@pve!app, ha tutto ciò che gli si dà</translation>
+    </message>
+    <message>
+        <source>rights of its own there would replace those that %1 has from above; use a token of a user made for Castello, like castello@pve!app</source>
+        <translation>diritti propri su quel percorso sostituirebbero quelli che %1 eredita dall’alto; usare un token di un utente creato per Castello, come castello@pve!app</translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of %1 is %n second(s) ahead of this computer&apos;s</source>
+        <translation>
+            <numerusform>l’orologio di %1 è %n secondo avanti rispetto a questo computer</numerusform>
+            <numerusform>l’orologio di %1 è %n secondi avanti rispetto a questo computer</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the clock of %1 is %n second(s) behind this computer&apos;s</source>
+        <translation>
+            <numerusform>l’orologio di %1 è %n secondo indietro rispetto a questo computer</numerusform>
+            <numerusform>l’orologio di %1 è %n secondi indietro rispetto a questo computer</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>certificates would not be valid yet, or not any more; have both follow the same time: “timedatectl set-ntp true”, here, and “chronyc tracking” there says how far off it is</source>
+        <translation>i certificati non sarebbero ancora validi, o non più; fai seguire a entrambi la stessa ora: “timedatectl set-ntp true” qui, e “chronyc tracking” là dice di quanto è fuori</translation>
+    </message>
+    <message>
+        <source>%1 has no pool %2</source>
+        <translation>%1 non ha un pool %2</translation>
+    </message>
+    <message>
+        <source>make it with “pveum pool add %1”</source>
+        <translation>crearlo con “pveum pool add %1”</translation>
+    </message>
+    <message>
+        <source>%1 has no host %2</source>
+        <translation>%1 non ha un host %2</translation>
+    </message>
+    <message>
+        <source>the host %1 is not online</source>
+        <translation>l&apos;host %1 non è online</translation>
+    </message>
+    <message>
+        <source>switch it on, or place its machines elsewhere</source>
+        <translation>accenderlo, o collocare altrove le sue macchine</translation>
+    </message>
+    <message>
+        <source>the host %1 could not be asked: %2</source>
+        <translation>non è stato possibile interrogare l’host %1: %2</translation>
+    </message>
+    <message>
+        <source>“pvecm status” on a host says whether they reach each other</source>
+        <translation>“pvecm status” su un host dice se si raggiungono a vicenda</translation>
+    </message>
+    <message>
+        <source>the host %1 has no bridge %2</source>
+        <translation>l’host %1 non ha un bridge %2</translation>
+    </message>
+    <message>
+        <source>make it on the host under System, Network</source>
+        <translation>crealo sull’host in System, Network</translation>
+    </message>
+    <message>
+        <source>make it on the host under System, Network, or use one that it has: %1</source>
+        <translation>crealo sull’host in System, Network, o usane uno che ha: %1</translation>
+    </message>
+    <message>
+        <source>on %1 Talos installs itself from its ISO: the storage %2 takes no disk images to import</source>
+        <translation>su %1 Talos si installa dalla sua ISO: lo storage %2 non accetta immagini disco da importare</translation>
+    </message>
+    <message>
+        <source>on %1 Talos installs itself from its ISO: Proxmox VE %2 imports no disk images</source>
+        <translation>su %1 Talos si installa dalla sua ISO: Proxmox VE %2 non importa immagini disco</translation>
+    </message>
+    <message>
+        <source>importing is quicker; “pvesm set %1 --content %2” allows it</source>
+        <translation>l&apos;importazione è più rapida; “pvesm set %1 --content %2” la consente</translation>
+    </message>
+    <message>
+        <source>importing is quicker; 8.4 and later do it</source>
+        <translation>l&apos;importazione è più rapida; è possibile dalla 8.4 in poi</translation>
+    </message>
+    <message>
+        <source>Proxmox VE %1 imports no disk images</source>
+        <translation>Proxmox VE %1 non importa immagini disco</translation>
+    </message>
+    <message>
+        <source>update it to 8.4 or later, or write image: auto, so that Talos installs itself from its ISO</source>
+        <translation>aggiornarlo alla 8.4 o successiva, oppure scrivere image: auto, così Talos si installa dalla sua ISO</translation>
+    </message>
+    <message>
+        <source>as the administrator run on a host: %1</source>
+        <translation>come amministratore esegui su un host: %1</translation>
+    </message>
+    <message>
+        <source>%1 has no right to let %2 fetch images: this computer fetches them and sends them there</source>
+        <translation>%1 non ha il diritto di far scaricare immagini a %2: le scarica questo computer e le invia</translation>
+    </message>
+    <message>
+        <source>%1 lacks %3 on %4 of %2</source>
+        <translation>a %1 manca %3 su %4 di %2</translation>
+    </message>
+    <message>
+        <source>%1 has no rights at all at %2</source>
+        <translation>%1 non ha alcun diritto su %2</translation>
+    </message>
+    <message>
+        <source>a token with privilege separation has only what is given to it and to its user; as the administrator run on a host: %1</source>
+        <translation>un token con separazione dei privilegi ha solo ciò che è dato a esso e al suo utente; come amministratore esegui su un host: %1</translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) on %3 is no template</source>
+        <translation>la VM %1 (%2) su %3 non è un template</translation>
+    </message>
+    <message>
+        <source>“qm template %1” on that host makes it one, for good; it must be off</source>
+        <translation>“qm template %1” su quell’host la trasforma in template, per sempre; deve essere spenta</translation>
+    </message>
+    <message>
+        <source>the template %1 is on %2, and %3 has none</source>
+        <translation>il template %1 è su %2, e %3 non ne ha</translation>
+    </message>
+    <message>
+        <source>a clone comes to be where its template is: make a template on %1, too, and write the name that both have; or place the machines on %2</source>
+        <translation>un clone nasce dov’è il suo template: crea un template anche su %1 e scrivi il nome che hanno entrambi; oppure metti le macchine su %2</translation>
+    </message>
+    <message>
+        <source>make one from a Talos disk image (nocloud) with a cloud-init drive, correct the name, or take the line away, so that Castello fetches an image</source>
+        <translation>crearne uno da un’immagine disco di Talos (nocloud) con un’unità cloud-init, correggere il nome, o togliere la riga, così Castello scarica un’immagine</translation>
+    </message>
+    <message>
+        <source>to show a template to the token, as the administrator run: %1</source>
+        <translation>per mostrare un template al token, eseguire come amministratore: %1</translation>
+    </message>
+    <message>
+        <source>%1 has no template %2 that the token may see</source>
+        <translation>%1 non ha un template %2 che il token possa vedere</translation>
+    </message>
+    <message>
+        <source>the storage %1 of the template %2 cannot hold linked clones (%3)</source>
+        <translation>l’archivio %1 del template %2 non può contenere cloni collegati (%3)</translation>
+    </message>
+    <message>
+        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
+        <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su un archivio che può</translation>
+    </message>
+    <message>
+        <source>the template %1 on %2 has no disk</source>
+        <translation>il template %1 su %2 non ha dischi</translation>
+    </message>
+    <message>
+        <source>the template %1 on %2 has the disks %3</source>
+        <translation>il template %1 su %2 ha i dischi %3</translation>
+    </message>
+    <message>
+        <source>it must have one, scsi0, with Talos on it; data disks are made by Castello</source>
+        <translation>deve averne uno, scsi0, con Talos sopra; i dischi dati li crea Castello</translation>
+    </message>
+    <message>
+        <source>the disk of the template %1 has %2, more than %3 shall have</source>
+        <translation>il disco del template %1 ha %2, più di quanto deve avere %3</translation>
+    </message>
+    <message>
+        <source>disks do not shrink: ask for %1 or more as systemDisk</source>
+        <translation>i dischi non si rimpiccioliscono: chiedi %1 o più come systemDisk</translation>
+    </message>
+    <message>
+        <source>the template %1 has cloud-init files of its own (cicustom)</source>
+        <translation>il template %1 ha file cloud-init propri (cicustom)</translation>
+    </message>
+    <message>
+        <source>its clones would not get their addresses; “qm set %1 --delete cicustom” takes them away</source>
+        <translation>i suoi cloni non riceverebbero i loro indirizzi; “qm set %1 --delete cicustom” li toglie</translation>
+    </message>
+    <message numerus="yes">
+        <source>the template %1 has %n network card(s); only the first one gets an address</source>
+        <translation>
+            <numerusform>il template %1 ha %n scheda di rete; solo la prima riceve un indirizzo</numerusform>
+            <numerusform>il template %1 ha %n schede di rete; solo la prima riceve un indirizzo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>remove the others from the template</source>
+        <translation>togli le altre dal template</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n template(s) on %1 are called %2</source>
+        <translation>
+            <numerusform>%n template su %1 si chiama %2</numerusform>
+            <numerusform>%n template su %1 si chiamano %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>write the VMID of the right one: %1</source>
+        <translation>scrivi il VMID di quello giusto: %1</translation>
+    </message>
+    <message>
         <source>There is a VM %1 on %2, %3. Unless its task still runs it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there.</source>
         <translation>Su %2 c’è una VM %1, %3. Se la sua attività non è ancora in corso è un residuo: fai eseguire lì da un amministratore qm unlock %1 e qm destroy %1.</translation>
     </message>
@@ -7845,6 +7236,121 @@ Dopo: %2</translation>
         <translation>un altro sguardo alla VM %1</translation>
     </message>
     <message>
+        <source>%1 of the castle %2, made by Castello. The next line says whose it is: leave it as it is.</source>
+        <translation>%1 del castello %2, creata da Castello. La riga seguente dice a chi appartiene: lasciarla com&apos;è.</translation>
+    </message>
+    <message>
+        <source>VM %1 to appear; the answer to the create call was lost</source>
+        <translation>in attesa che compaia la VM %1; la risposta alla chiamata di creazione è andata persa</translation>
+    </message>
+    <message>
+        <source>the image %1 is not on %2 any more; deploy again</source>
+        <translation>l&apos;immagine %1 non è più su %2; ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>there is not exactly one template %1 on %2; plan again</source>
+        <translation>non c’è esattamente un template %1 su %2; pianifica di nuovo</translation>
+    </message>
+    <message>
+        <source>VM %1 on %2 is no template any more; plan again</source>
+        <translation>la VM %1 su %2 non è più un template; pianifica di nuovo</translation>
+    </message>
+    <message>
+        <source>the template of %1 has the disks %2; it must have one, scsi0, with Talos on it</source>
+        <translation>il template di %1 ha i dischi %2; deve averne uno, scsi0, con Talos sopra</translation>
+    </message>
+    <message>
+        <source>VM %1 to be unlocked (%2)</source>
+        <translation>in attesa che la VM %1 sia sbloccata (%2)</translation>
+    </message>
+    <message>
+        <source>the VMID %1 has a VM that the token may not see; deploy again, and %2 gets another one</source>
+        <translation>il VMID %1 è di una VM che il token non può vedere; ripetere il deploy, e %2 ne riceverà un altro</translation>
+    </message>
+    <message>
+        <source>Proxmox to say whether VMID %1 is free</source>
+        <translation>in attesa che Proxmox dica se il VMID %1 è libero</translation>
+    </message>
+    <message>
+        <source>VM %1 was created and is not there; look at its task in Proxmox and deploy again</source>
+        <translation>la VM %1 è stata creata ma non c&apos;è; controllarne il task in Proxmox e ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>is VM %1 on %2</source>
+        <translation>è la VM %1 su %2</translation>
+    </message>
+    <message>
+        <source>Proxmox&apos;s HA manager has given VM %1 up after an error and switches it neither on nor off. Have an administrator see why (Datacenter, HA) and run “ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this again</source>
+        <translation>L’HA manager di Proxmox ha abbandonato la VM %1 dopo un errore e non la accende né la spegne. Far controllare il motivo a un amministratore (Datacenter, HA) e fargli eseguire “ha-manager set vm:%1 --state disabled” su un host Proxmox; poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
+        <translation>L’HA manager di Proxmox lascia la VM %1 com’è, qualunque cosa gli si chieda. Controllare in Datacenter, HA che sia attivo e armato, poi eseguire di nuovo questo comando</translation>
+    </message>
+    <message>
+        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it in Proxmox and plan again</source>
+        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla in Proxmox e rifare il piano</translation>
+    </message>
+    <message>
+        <source>VM %1 of %2 is gone; plan again</source>
+        <translation>la VM %1 di %2 non c&apos;è più; rifare il piano</translation>
+    </message>
+    <message>
+        <source>what became of VM %1; an answer was lost</source>
+        <translation>che cosa ne è della VM %1; una risposta è andata persa</translation>
+    </message>
+    <message>
+        <source>is as the castle says</source>
+        <translation>è come dice il castello</translation>
+    </message>
+    <message numerus="yes">
+        <source>has %n core(s) and %1</source>
+        <translation>
+            <numerusform>ha %n core e %1</numerusform>
+            <numerusform>ha %n core e %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>is large enough</source>
+        <translation>è abbastanza grande</translation>
+    </message>
+    <message>
+        <source>has %1</source>
+        <translation>ha %1</translation>
+    </message>
+    <message>
+        <source>runs already</source>
+        <translation>è già in esecuzione</translation>
+    </message>
+    <message>
+        <source>runs</source>
+        <translation>è in esecuzione</translation>
+    </message>
+    <message>
+        <source>has no ISO in its drive</source>
+        <translation>non ha una ISO nel lettore</translation>
+    </message>
+    <message>
+        <source>starts from its disk alone</source>
+        <translation>si avvia solo dal proprio disco</translation>
+    </message>
+    <message>
+        <source>the machine to shut down</source>
+        <translation>in attesa che la macchina si spenga</translation>
+    </message>
+    <message>
+        <source>is off</source>
+        <translation>è spenta</translation>
+    </message>
+    <message>
+        <source>is gone</source>
+        <translation>non c&apos;è più</translation>
+    </message>
+    <message>
+        <source>is gone; disks with its VMID are still there: %1. %2</source>
+        <translation>non esiste più; ci sono ancora dischi con il suo VMID: %1. %2</translation>
+    </message>
+    <message>
         <source>VM %1 is still on its way to another host; run again when it has arrived. If Proxmox shows no such task, the migration was broken off: have an administrator run qm unlock %1 on %2.</source>
         <translation>La VM %1 sta ancora migrando su un altro host; eseguire di nuovo quando è arrivata. Se Proxmox non mostra un task simile, la migrazione è stata interrotta: far eseguire a un amministratore qm unlock %1 su %2.</translation>
     </message>
@@ -7853,27 +7359,258 @@ Dopo: %2</translation>
         <translation>%1 non risponde agli altri host del suo cluster Proxmox, quindi lì non si può fare nulla alla VM %2, che può essere ancora in funzione. Controllare che l’host sia acceso e raggiunga gli altri, poi eseguire di nuovo.</translation>
     </message>
     <message>
+        <source>VM %1 is on its way to another host</source>
+        <translation>la VM %1 sta migrando su un altro host</translation>
+    </message>
+    <message>
         <source>VM %1 to arrive on another host</source>
         <translation>in attesa che la VM %1 arrivi su un altro host</translation>
     </message>
-</context>
-<context>
-    <name>castello::SwitchField</name>
     <message>
-        <source>Yes</source>
-        <comment>a setting is on</comment>
-        <translation>Sì</translation>
-    </message>
-</context>
-<context>
-    <name>castello::Talos</name>
-    <message>
-        <source>Talos %1 does not understand configs of contract %2; change versions.talos or versions.contract.</source>
-        <translation>Talos %1 non comprende le configurazioni del contract %2; modificare versions.talos o versions.contract.</translation>
+        <source>the folder %1 cannot be made; make its parent writable</source>
+        <translation>impossibile creare la cartella %1; rendere scrivibile la cartella superiore</translation>
     </message>
     <message>
-        <source>There is no Talos contract “%1”; set versions.contract to one of: %2.</source>
-        <translation>Non esiste un contract Talos “%1”; impostare versions.contract su uno tra: %2.</translation>
+        <source>nothing can be written in %1; make room there, or make the folder writable, and run again</source>
+        <translation>impossibile scrivere in %1; liberare spazio o rendere scrivibile la cartella, poi eseguire di nuovo</translation>
+    </message>
+    <message>
+        <source>another run of this castle is in progress since %1 (process %2); wait for it, or end it</source>
+        <translation>un&apos;altra esecuzione di questo castello è in corso dal %1 (processo %2); attenderne la fine o terminarla</translation>
+    </message>
+    <message>
+        <source>there is nobody to encrypt to; name at least one age recipient</source>
+        <translation>non c&apos;è nessuno per cui cifrare; indicare almeno un destinatario age</translation>
+    </message>
+    <message numerus="yes">
+        <source>none of the %n age identities opens the file; ask one of its recipients to add you</source>
+        <translation>
+            <numerusform>la sola identità age disponibile (%n) non apre il file; chiedere a uno dei destinatari di essere aggiunti</numerusform>
+            <numerusform>nessuna delle %n identità age apre il file; chiedere a uno dei destinatari di essere aggiunti</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the passphrase is empty; give one</source>
+        <translation>la passphrase è vuota; inserirne una</translation>
+    </message>
+    <message>
+        <source>the passphrase does not open the file; check it and try again</source>
+        <translation>la passphrase non apre il file; controllarla e riprovare</translation>
+    </message>
+    <message>
+        <source>this is a private age identity; give the public recipient, which begins with age1</source>
+        <translation>questa è un&apos;identità age privata; indicare il destinatario pubblico, che inizia con age1</translation>
+    </message>
+    <message>
+        <source>SSH keys are not supported as recipients; make an age key with age-keygen</source>
+        <translation>le chiavi SSH non sono supportate come destinatari; creare una chiave age con age-keygen</translation>
+    </message>
+    <message>
+        <source>post-quantum recipients (age1pq1…) are not supported yet; use an X25519 recipient (age1…)</source>
+        <translation>i destinatari post-quantum (age1pq1…) non sono ancora supportati; usare un destinatario X25519 (age1…)</translation>
+    </message>
+    <message>
+        <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
+        <translation>i destinatari hardware (%1…) non sono supportati; usare un destinatario X25519 (age1…)</translation>
+    </message>
+    <message>
+        <source>recipients of the age plugin %1 are not supported; use an X25519 recipient (age1…)</source>
+        <translation>i destinatari del plugin age %1 non sono supportati; usare un destinatario X25519 (age1…)</translation>
+    </message>
+    <message>
+        <source>“%1” is not an age recipient; copy the whole line that begins with age1</source>
+        <translation>“%1” non è un destinatario age; copiare l&apos;intera riga che inizia con age1</translation>
+    </message>
+    <message>
+        <source>post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use an X25519 identity</source>
+        <translation>le identità post-quantum (AGE-SECRET-KEY-PQ-1…) non sono ancora supportate; usare un&apos;identità X25519</translation>
+    </message>
+    <message>
+        <source>identities of age plugins are not supported; use an X25519 identity</source>
+        <translation>le identità dei plugin age non sono supportate; usare un&apos;identità X25519</translation>
+    </message>
+    <message>
+        <source>SSH keys are not supported as identities; make an age key with age-keygen</source>
+        <translation>le chiavi SSH non sono supportate come identità; creare una chiave age con age-keygen</translation>
+    </message>
+    <message>
+        <source>this is a public age recipient; give the identity, which begins with AGE-SECRET-KEY-1</source>
+        <translation>questo è un destinatario age pubblico; indicare l&apos;identità, che inizia con AGE-SECRET-KEY-1</translation>
+    </message>
+    <message>
+        <source>this is not an age identity; copy the whole line that begins with AGE-SECRET-KEY-1</source>
+        <translation>questa non è un&apos;identità age; copiare l&apos;intera riga che inizia con AGE-SECRET-KEY-1</translation>
+    </message>
+    <message>
+        <source>line %1 of the age keys</source>
+        <translation>riga %1 delle chiavi age</translation>
+    </message>
+    <message>
+        <source>there is no age identity in the text; give a line that begins with AGE-SECRET-KEY-1</source>
+        <translation>il testo non contiene identità age; indicare una riga che inizia con AGE-SECRET-KEY-1</translation>
+    </message>
+    <message>
+        <source>the file %1 cannot be read; check who owns it and its permissions</source>
+        <translation>il file %1 non si può leggere; controllarne proprietario e permessi</translation>
+    </message>
+    <message>
+        <source>the file %1 cannot be written; check who owns its folder and the permissions</source>
+        <translation>il file %1 non si può scrivere; controllare proprietario e permessi della sua cartella</translation>
+    </message>
+    <message>
+        <source>the file %1 could not be written whole and was left as it was; make room on the disk</source>
+        <translation>il file %1 non si è potuto scrivere per intero ed è rimasto com&apos;era; liberare spazio sul disco</translation>
+    </message>
+    <message>
+        <source>the folder %1 cannot be made; check the permissions of the one above</source>
+        <translation>impossibile creare la cartella %1; controllare i permessi di quella superiore</translation>
+    </message>
+    <message>
+        <source>secrets of the environment cannot be changed from here; set %1 where Castello is started</source>
+        <translation>i segreti dell&apos;ambiente non si possono modificare da qui; impostare %1 dove viene avviato Castello</translation>
+    </message>
+    <message>
+        <source>the environment</source>
+        <translation>l&apos;ambiente</translation>
+    </message>
+    <message>
+        <source>the system keychain refused; unlock it and allow Castello to use it</source>
+        <translation>il portachiavi di sistema ha rifiutato; sbloccarlo e consentire a Castello di usarlo</translation>
+    </message>
+    <message>
+        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys file:PATH</source>
+        <translation>il portachiavi di sistema non è utilizzabile; accedere a un desktop con un portachiavi attivo (gnome-keyring, KWallet), o tenere i segreti in un file con passphrase: --keys file:PATH</translation>
+    </message>
+    <message numerus="yes">
+        <source>the system keychain did not answer within %n minute(s); unlock it and try again</source>
+        <translation>
+            <numerusform>il portachiavi di sistema non ha risposto entro %n minuto; sbloccarlo e riprovare</numerusform>
+            <numerusform>il portachiavi di sistema non ha risposto entro %n minuti; sbloccarlo e riprovare</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the system keychain</source>
+        <translation>il portachiavi di sistema</translation>
+    </message>
+    <message>
+        <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
+        <translation>%1 non contiene i segreti di Castello; spostarlo altrove per iniziarne uno nuovo</translation>
+    </message>
+    <message>
+        <source>the passphrase file %1</source>
+        <translation>il file protetto da passphrase %1</translation>
+    </message>
+    <message>
+        <source>the Talos secrets bundle cannot be used: %1: %2; restore the file from Git or a backup</source>
+        <translation>il bundle dei segreti Talos non è utilizzabile: %1: %2; ripristinare il file da Git o da un backup</translation>
+    </message>
+    <message>
+        <source>the text is missing</source>
+        <translation>il testo manca</translation>
+    </message>
+    <message>
+        <source>this is not base64 of 32 bytes</source>
+        <translation>questo non è base64 di 32 byte</translation>
+    </message>
+    <message>
+        <source>this is not a token of the form abcdef.0123456789abcdef</source>
+        <translation>questo non è un token della forma abcdef.0123456789abcdef</translation>
+    </message>
+    <message>
+        <source>this is not base64</source>
+        <translation>questo non è base64</translation>
+    </message>
+    <message>
+        <source>make the Talos secrets</source>
+        <translation>creazione dei segreti Talos</translation>
+    </message>
+    <message>
+        <source>there must be exactly one of secretboxencryptionsecret and aescbcencryptionsecret</source>
+        <translation>deve esserci esattamente uno tra secretboxencryptionsecret e aescbcencryptionsecret</translation>
+    </message>
+    <message>
+        <source>line %1 of the Talos secrets bundle is not YAML</source>
+        <translation>la riga %1 del bundle dei segreti Talos non è YAML</translation>
+    </message>
+    <message>
+        <source>there is no Talos secrets bundle at %1; deploy makes one, or take it from Git</source>
+        <translation>nessun bundle dei segreti Talos in %1; il deploy ne crea uno, oppure prenderlo da Git</translation>
+    </message>
+    <message>
+        <source>the secrets would be encrypted to operators of whom none is you; add your age recipient to secrets.operators of the castle</source>
+        <translation>i segreti verrebbero cifrati per operatori tra i quali manca chi esegue questo comando; aggiungere il proprio destinatario age a secrets.operators del castello</translation>
+    </message>
+    <message>
+        <source>the file has no age recipient; add one with sops updatekeys</source>
+        <translation>il file non ha destinatari age; aggiungerne uno con sops updatekeys</translation>
+    </message>
+    <message>
+        <source>none of your age identities opens the file; give the identity of one of its recipients: %1</source>
+        <translation>nessuna delle identità age disponibili apre il file; indicare l&apos;identità di uno dei suoi destinatari: %1</translation>
+    </message>
+    <message>
+        <source>the file was changed after it was encrypted: its MAC does not fit; take it from Git again, or edit it with sops</source>
+        <translation>il file è stato modificato dopo essere stato cifrato: il MAC non corrisponde; riprenderlo da Git, o modificarlo con sops</translation>
+    </message>
+    <message>
+        <source>only a mapping without a key “sops” can be encrypted; rename that key</source>
+        <translation>si può cifrare solo una mappa senza una chiave “sops”; rinominare quella chiave</translation>
+    </message>
+    <message>
+        <source>the file has keys that are not age keys, which would be lost; edit it with sops</source>
+        <translation>il file ha chiavi che non sono chiavi age e che andrebbero perse; modificarlo con sops</translation>
+    </message>
+    <message>
+        <source>line %1 of the SOPS file is not YAML, or begins a second document</source>
+        <translation>la riga %1 del file SOPS non è YAML, o inizia un secondo documento</translation>
+    </message>
+    <message>
+        <source>line %1 of the SOPS file has no “=”</source>
+        <translation>la riga %1 del file SOPS non ha “=”</translation>
+    </message>
+    <message>
+        <source>“%1” is no line of an environment file; write it as one value</source>
+        <translation>“%1” non è una riga di un file di variabili; scrivilo come un solo valore</translation>
+    </message>
+    <message>
+        <source>the SOPS file has more than one rule about what is encrypted; keep one</source>
+        <translation>il file SOPS ha più di una regola su che cosa viene cifrato; tenerne una</translation>
+    </message>
+    <message>
+        <source>the SOPS file&apos;s key is shared among key groups (key_groups), which is not supported; use one group</source>
+        <translation>la chiave del file SOPS è divisa tra gruppi di chiavi (key_groups), cosa non supportata; usare un solo gruppo</translation>
+    </message>
+    <message>
+        <source>the SOPS file selects by comments (%1), which is not supported; use encrypted_regex</source>
+        <translation>il file SOPS seleziona in base ai commenti (%1), cosa non supportata; usare encrypted_regex</translation>
+    </message>
+    <message>
+        <source>the file is not encrypted with SOPS: it has no mapping “sops”</source>
+        <translation>il file non è cifrato con SOPS: non ha la mappa “sops”</translation>
+    </message>
+    <message>
+        <source>a whole number has more than 64 bits; write it as a text in quotes</source>
+        <translation>un numero intero ha più di 64 bit; scriverlo come testo tra virgolette</translation>
+    </message>
+    <message>
+        <source>a number is infinite or none at all; write it as a text in quotes</source>
+        <translation>un numero è infinito o non è un numero; scriverlo come testo tra virgolette</translation>
+    </message>
+    <message>
+        <source>a value is not text; decrypt the file with sops itself</source>
+        <translation>un valore non è testo; decifrare il file con sops stesso</translation>
+    </message>
+    <message>
+        <source>it is not a value that SOPS encrypted</source>
+        <translation>non è un valore cifrato da SOPS</translation>
+    </message>
+    <message>
+        <source>%1 sent an etcd snapshot that is not whole; try again.</source>
+        <translation>%1 ha inviato uno snapshot di etcd incompleto; riprovare.</translation>
+    </message>
+    <message>
+        <source>%1 has no etcd data.</source>
+        <translation>%1 non ha dati di etcd.</translation>
     </message>
     <message>
         <source>The call to %1 was cancelled.</source>
@@ -7928,10 +7665,6 @@ Dopo: %2</translation>
         <translation>%1 ha fallito; segue il suo messaggio.</translation>
     </message>
     <message>
-        <source>The machine sent a kubeconfig archive that cannot be read; try again.</source>
-        <translation>La macchina ha inviato un archivio kubeconfig illeggibile; riprovare.</translation>
-    </message>
-    <message>
         <source>Talos gave an empty answer; try again.</source>
         <translation>Talos ha dato una risposta vuota; riprovare.</translation>
     </message>
@@ -7940,122 +7673,1808 @@ Dopo: %2</translation>
         <translation>Talos riferisce su “%1” qualcosa che Castello non può leggere; la sua versione potrebbe essere troppo recente.</translation>
     </message>
     <message>
-        <source>Talos %1 does not run Kubernetes %2; change versions.kubernetes.</source>
-        <translation>Talos %1 non esegue Kubernetes %2; cambiare versions.kubernetes.</translation>
+        <source>Host</source>
+        <translation>Host</translation>
     </message>
     <message>
-        <source>The machine sent an archive that cannot be read; try again.</source>
-        <translation>La macchina ha inviato un archivio che non si può leggere; riprovare.</translation>
+        <source>%1 that machines live on.</source>
+        <translation>%1 su cui stanno le macchine.</translation>
     </message>
     <message>
-        <source>%1 sent an etcd snapshot that is not whole; try again.</source>
-        <translation>%1 ha inviato uno snapshot di etcd incompleto; riprovare.</translation>
+        <source>Control planes</source>
+        <translation>Control plane</translation>
     </message>
     <message>
-        <source>%1 has no etcd data.</source>
-        <translation>%1 non ha dati di etcd.</translation>
-    </message>
-</context>
-<context>
-    <name>castello::TalosBundle</name>
-    <message>
-        <source>the Talos secrets bundle cannot be used: %1: %2; restore the file from Git or a backup</source>
-        <translation>il bundle dei segreti Talos non è utilizzabile: %1: %2; ripristinare il file da Git o da un backup</translation>
+        <source>Three machines that run Kubernetes itself; the cluster bears the loss of one.</source>
+        <translation>Tre macchine che eseguono Kubernetes stesso; il cluster sopporta la perdita di una.</translation>
     </message>
     <message>
-        <source>the text is missing</source>
-        <translation>il testo manca</translation>
+        <source>Workers</source>
+        <translation>Worker</translation>
     </message>
     <message>
-        <source>this is not base64 of 32 bytes</source>
-        <translation>questo non è base64 di 32 byte</translation>
+        <source>Machines that run your applications. Change how many they are at any time.</source>
+        <translation>Macchine che eseguono le applicazioni. Il loro numero si può cambiare in qualsiasi momento.</translation>
     </message>
     <message>
-        <source>this is not a token of the form abcdef.0123456789abcdef</source>
-        <translation>questo non è un token della forma abcdef.0123456789abcdef</translation>
+        <source>Network</source>
+        <translation>Rete</translation>
     </message>
     <message>
-        <source>this is not base64</source>
-        <translation>questo non è base64</translation>
+        <source>Addresses for machines, and how they reach the outside.</source>
+        <translation>Gli indirizzi delle macchine, e come raggiungono l&apos;esterno.</translation>
     </message>
     <message>
-        <source>make the Talos secrets</source>
-        <translation>creazione dei segreti Talos</translation>
+        <source>Longhorn</source>
+        <translation>Longhorn</translation>
     </message>
     <message>
-        <source>there must be exactly one of secretboxencryptionsecret and aescbcencryptionsecret</source>
-        <translation>deve esserci esattamente uno tra secretboxencryptionsecret e aescbcencryptionsecret</translation>
+        <source>Storage that keeps copies of every volume on several machines.</source>
+        <translation>Storage che tiene copie di ogni volume su più macchine.</translation>
     </message>
     <message>
-        <source>line %1 of the Talos secrets bundle is not YAML</source>
-        <translation>la riga %1 del bundle dei segreti Talos non è YAML</translation>
-    </message>
-</context>
-<context>
-    <name>castello::TalosSteps</name>
-    <message>
-        <source>%1 is not in the castle any more; plan again</source>
-        <translation>%1 non è più nel castello; rifare il piano</translation>
+        <source>Load balancer</source>
+        <translation>Load balancer</translation>
     </message>
     <message>
-        <source>the address of %1 is not known; plan again</source>
-        <translation>l&apos;indirizzo di %1 non è noto; rifare il piano</translation>
+        <source>MetalLB: gives services addresses of your network.</source>
+        <translation>MetalLB: assegna ai servizi indirizzi della propria rete.</translation>
     </message>
     <message>
-        <source>the Talos API to answer at %1</source>
-        <translation>in attesa che l&apos;API Talos risponda su %1</translation>
+        <source>Ingress</source>
+        <translation>Ingress</translation>
     </message>
     <message>
-        <source>has its config already</source>
-        <translation>ha già la sua configurazione</translation>
+        <source>Traefik: leads web addresses to applications.</source>
+        <translation>Traefik: instrada gli indirizzi web verso le applicazioni.</translation>
     </message>
     <message>
-        <source>waits for its config at %1</source>
-        <translation>attende la configurazione su %1</translation>
+        <source>Certificates</source>
+        <translation>Certificati</translation>
     </message>
     <message>
-        <source>the machine to check the config</source>
-        <translation>in attesa che la macchina controlli la configurazione</translation>
+        <source>cert-manager: gets certificates from Let&apos;s Encrypt and renews them.</source>
+        <translation>cert-manager: ottiene i certificati da Let&apos;s Encrypt e li rinnova.</translation>
     </message>
     <message>
-        <source>the machine to take the config</source>
-        <translation>in attesa che la macchina accetti la configurazione</translation>
+        <source>Flux</source>
+        <translation>Flux</translation>
     </message>
     <message>
-        <source>took its config</source>
-        <translation>ha accettato la configurazione</translation>
+        <source>Keeps the cluster as your Git repository says.</source>
+        <translation>Mantiene il cluster come descritto nel repository Git.</translation>
     </message>
     <message>
-        <source>the Talos API to answer with the cluster&apos;s certificate</source>
-        <translation>in attesa che l&apos;API Talos risponda con il certificato del cluster</translation>
+        <source>Repository</source>
+        <translation>Repository</translation>
     </message>
     <message>
-        <source>runs Talos %1</source>
-        <translation>esegue Talos %1</translation>
+        <source>A Git repository: for the castle&apos;s own files, and for what Flux reads.</source>
+        <translation>Un repository Git: per i file del castello e per ciò che legge Flux.</translation>
     </message>
     <message>
-        <source>the Talos API to answer with the cluster&apos;s certificate; it says: %1</source>
-        <translation>in attesa che l&apos;API Talos risponda con il certificato del cluster; dice: %1</translation>
+        <source>Application</source>
+        <translation>Applicazione</translation>
     </message>
     <message>
-        <source>%1 does not wait for its config any more; deploy again</source>
-        <translation>%1 non attende più la sua configurazione; ripetere il deploy</translation>
+        <source>Something of your own from an image: a blog, a shop.</source>
+        <translation>Qualcosa di tuo da un’immagine: un blog, un negozio.</translation>
     </message>
     <message>
-        <source>another machine answers in place of %1; nothing was sent to it</source>
-        <translation>al posto di %1 risponde un’altra macchina; non le è stato inviato nulla</translation>
+        <source>%1 %2</source>
+        <comment>how many machines are in a state: 3 running</comment>
+        <translation>%2: %1</translation>
     </message>
     <message>
-        <source>takes its new config when it starts again</source>
-        <translation>prenderà la nuova configurazione al prossimo avvio</translation>
+        <source>%1: this castle asks for %2. What the host has is not known yet; Plan or Refresh looks at it.</source>
+        <translation>%1: questo castello richiede %2. Le risorse dell&apos;host non sono ancora note; le rilevano Pianifica o Aggiorna.</translation>
     </message>
     <message>
-        <source>has its new config</source>
-        <translation>ha la nuova configurazione</translation>
+        <source>%1 of %2</source>
+        <comment>capacity of a host: 12 of 24</comment>
+        <translation>%1 di %2</translation>
     </message>
     <message>
-        <source>takes the config that an earlier run sent</source>
-        <translation>prende la configurazione inviata da un&apos;esecuzione precedente</translation>
+        <source>%1: %2 in all; %3 used by others, %4 by this castle, %5 planned.</source>
+        <translation>%1: %2 in tutto; %3 usati da altri, %4 da questo castello, %5 pianificati.</translation>
+    </message>
+    <message>
+        <source>%L1 GiB</source>
+        <translation>%L1 GiB</translation>
+    </message>
+    <message>
+        <source>%L1 MiB</source>
+        <translation>%L1 MiB</translation>
+    </message>
+    <message>
+        <source>cores</source>
+        <comment>capacity of a host</comment>
+        <translation>core</translation>
+    </message>
+    <message>
+        <source>memory</source>
+        <comment>capacity of a host</comment>
+        <translation>memoria</translation>
+    </message>
+    <message>
+        <source>disk</source>
+        <comment>capacity of a host</comment>
+        <translation>disco</translation>
+    </message>
+    <message>
+        <source>Not placed</source>
+        <translation>Non collocate</translation>
+    </message>
+    <message>
+        <source>Drag these onto a host</source>
+        <translation>Trascinarle su un host</translation>
+    </message>
+    <message>
+        <source>Drop control planes or workers here</source>
+        <translation>Rilasciare qui control plane o worker</translation>
+    </message>
+    <message>
+        <source>on host %1</source>
+        <translation>sull&apos;host %1</translation>
+    </message>
+    <message>
+        <source>on no host</source>
+        <translation>su nessun host</translation>
+    </message>
+    <message>
+        <source>connected to %1</source>
+        <translation>collegata a %1</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppo</translation>
+    </message>
+    <message>
+        <source>no longer in the castle</source>
+        <translation>non più nel castello</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln here</source>
+        <comment>machines of a group on this host</comment>
+        <translation>
+            <numerusform>%Ln qui</numerusform>
+            <numerusform>%Ln qui</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>VM %1</source>
+        <translation>VM %1</translation>
+    </message>
+    <message>
+        <source>no network</source>
+        <translation>nessuna rete</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln core(s) · %1</source>
+        <comment>machine</comment>
+        <translation>
+            <numerusform>%Ln core · %1</numerusform>
+            <numerusform>%Ln core · %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Control plane</source>
+        <translation>Control plane</translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>kind and name of an item</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln machine(s)</source>
+        <translation>
+            <numerusform>%Ln macchina</numerusform>
+            <numerusform>%Ln macchine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>gateway %1</source>
+        <translation>gateway %1</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpoint</translation>
+    </message>
+    <message>
+        <source>VIP %1</source>
+        <comment>shared address of the API</comment>
+        <translation>VIP %1</translation>
+    </message>
+    <message>
+        <source>API %1</source>
+        <translation>API %1</translation>
+    </message>
+    <message>
+        <source>Traefik · %1</source>
+        <translation>Traefik · %1</translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt, staging</source>
+        <translation>Let’s Encrypt, staging</translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt</source>
+        <translation>Let’s Encrypt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replica(s)</source>
+        <translation>
+            <numerusform>%Ln replica</numerusform>
+            <numerusform>%Ln repliche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>workloads</source>
+        <translation>workload</translation>
+    </message>
+    <message>
+        <source>infrastructure</source>
+        <translation>infrastruttura</translation>
+    </message>
+    <message>
+        <source>inside the cluster</source>
+        <translation>dentro il cluster</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; items are placed anew</source>
+        <translation>%1 non si può leggere; gli elementi vengono disposti da capo</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or of another version; items are placed anew, and saving replaces it</source>
+        <translation>%1 è danneggiato o di un&apos;altra versione; gli elementi vengono disposti da capo e il salvataggio lo sostituisce</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; the castle itself was saved</source>
+        <translation>%1 non si può scrivere; il castello invece è stato salvato</translation>
+    </message>
+    <message>
+        <source>drawn</source>
+        <comment>state of a machine</comment>
+        <translation>solo disegnata</translation>
+    </message>
+    <message>
+        <source>to be created</source>
+        <comment>state of a machine</comment>
+        <translation>da creare</translation>
+    </message>
+    <message>
+        <source>to be changed</source>
+        <comment>state of a machine</comment>
+        <translation>da modificare</translation>
+    </message>
+    <message>
+        <source>to be destroyed</source>
+        <comment>state of a machine</comment>
+        <translation>da distruggere</translation>
+    </message>
+    <message>
+        <source>being worked on</source>
+        <comment>state of a machine</comment>
+        <translation>in lavorazione</translation>
+    </message>
+    <message>
+        <source>not ready</source>
+        <comment>state of a machine</comment>
+        <translation>non pronta</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <comment>state of a machine</comment>
+        <translation>in funzione</translation>
+    </message>
+    <message>
+        <source>drifted</source>
+        <comment>state of a machine</comment>
+        <translation>divergente</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <comment>state of a machine</comment>
+        <translation>in errore</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <comment>state of a machine</comment>
+        <translation>ferma</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <comment>state of a machine</comment>
+        <translation>rimossa</translation>
+    </message>
+    <message>
+        <source>%1. Usage: %2</source>
+        <translation>%1. Uso: %2</translation>
+    </message>
+    <message>
+        <source>say what to do; “castello help” lists the commands</source>
+        <translation>indicare che cosa fare; “castello help” elenca i comandi</translation>
+    </message>
+    <message>
+        <source>“%1” is a castle, and there is no display to show it on; say what to do with it, for example “castello validate %1”</source>
+        <translation>“%1” è un castello, e non c&apos;è uno schermo su cui mostrarlo; dire che cosa farne, per esempio “castello validate %1”</translation>
+    </message>
+    <message>
+        <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
+        <translation>“%1” è un file, ma non ha il nome di un castello; i castelli finiscono in .castle.yaml</translation>
+    </message>
+    <message>
+        <source>“%1” is no command; “castello help” lists them</source>
+        <translation>“%1” non è un comando; “castello help” li elenca</translation>
+    </message>
+    <message>
+        <source>say what to do with “%1”:
+%2</source>
+        <translation>indicare che cosa fare con “%1”:
+%2</translation>
+    </message>
+    <message>
+        <source>--%1 does not belong to this command</source>
+        <translation>--%1 non appartiene a questo comando</translation>
+    </message>
+    <message>
+        <source>wrong number of arguments</source>
+        <translation>numero di argomenti errato</translation>
+    </message>
+    <message>
+        <source>the only other provider is “lab”; without --provider the castle&apos;s own are used</source>
+        <translation>l&apos;unico altro provider è “lab”; senza --provider si usano quelli del castello</translation>
+    </message>
+    <message>
+        <source>--speed takes a number from 1 to 1000</source>
+        <translation>--speed richiede un numero da 1 a 1000</translation>
+    </message>
+    <message>
+        <source>--role takes one of %1</source>
+        <translation>--role accetta uno di %1</translation>
+    </message>
+    <message>
+        <source>--hours takes a number from 1 to 87600</source>
+        <translation>--hours accetta un numero da 1 a 87600</translation>
+    </message>
+    <message>
+        <source>simulated machines instead of the castle&apos;s own</source>
+        <translation>macchine simulate invece di quelle proprie del castello</translation>
+    </message>
+    <message>
+        <source>how much faster than life the lab is: 1 to 1000</source>
+        <translation>quanto il lab è più veloce del reale: da 1 a 1000</translation>
+    </message>
+    <message>
+        <source>where secrets are: keychain, environment or file:PATH</source>
+        <translation>dove sono i segreti: keychain, environment o file:PATH</translation>
+    </message>
+    <message>
+        <source>do not ask</source>
+        <translation>non chiedere conferma</translation>
+    </message>
+    <message>
+        <source>plan the destruction</source>
+        <translation>pianificare la distruzione</translation>
+    </message>
+    <message>
+        <source>only when its lifetime is over; else do nothing</source>
+        <translation>solo quando la sua durata di vita è finita; altrimenti non fare nulla</translation>
+    </message>
+    <message>
+        <source>where to write: a folder, or the file of a plan</source>
+        <translation>dove scrivere: una cartella, o il file di un piano</translation>
+    </message>
+    <message>
+        <source>do what this plan says, and nothing else, without asking</source>
+        <translation>fare ciò che dice questo piano, e nient’altro, senza chiedere</translation>
+    </message>
+    <message>
+        <source>what to start from: another castle than the sample, or a snapshot of etcd</source>
+        <translation>da che cosa partire: un castello diverso dall’esempio, o uno snapshot di etcd</translation>
+    </message>
+    <message>
+        <source>what its owner may do: os:admin, os:operator, os:reader, os:etcd:backup</source>
+        <translation>che cosa può fare chi lo ha: os:admin, os:operator, os:reader, os:etcd:backup</translation>
+    </message>
+    <message>
+        <source>how long it is valid; a year if not said</source>
+        <translation>per quanto tempo vale; un anno se non è detto</translation>
+    </message>
+    <message>
+        <source>print for programs</source>
+        <translation>stampare in formato per programmi</translation>
+    </message>
+    <message>
+        <source>deploy a castle in the lab, from nothing, and show what came of it</source>
+        <translation>eseguire il deploy di un castello nel lab, da zero, e mostrarne il risultato</translation>
+    </message>
+    <message>
+        <source>check a castle; nothing is contacted</source>
+        <translation>controllare un castello; non viene contattato nulla</translation>
+    </message>
+    <message>
+        <source>write every file that follows from a castle</source>
+        <translation>scrivere tutti i file che derivano da un castello</translation>
+    </message>
+    <message>
+        <source>show what a deploy would do; exit code 2 when that is something</source>
+        <translation>mostrare che cosa farebbe un deploy; codice di uscita 2 se c&apos;è qualcosa da fare</translation>
+    </message>
+    <message>
+        <source>make the world as the castle says</source>
+        <translation>rendere il mondo come dice il castello</translation>
+    </message>
+    <message>
+        <source>take away every machine of the castle</source>
+        <translation>eliminare ogni macchina del castello</translation>
+    </message>
+    <message>
+        <source>show what there is</source>
+        <translation>mostrare che cosa c&apos;è</translation>
+    </message>
+    <message>
+        <source>print what kubectl needs to reach the cluster, as its administrator: a secret</source>
+        <translation>stampa ciò che serve a kubectl per raggiungere il cluster come amministratore: un segreto</translation>
+    </message>
+    <message>
+        <source>print what talosctl needs to reach the machines: a secret</source>
+        <translation>stampa ciò che serve a talosctl per raggiungere le macchine: un segreto</translation>
+    </message>
+    <message>
+        <source>make a VM that lost its marks, or was made by hand, a machine of the castle</source>
+        <translation>rende macchina del castello una VM che ha perso i suoi segni o è stata creata a mano</translation>
+    </message>
+    <message>
+        <source>keep what etcd holds beside the castle, encrypted for its operators</source>
+        <translation>salva ciò che etcd contiene accanto al castello, cifrato per i suoi operatori</translation>
+    </message>
+    <message>
+        <source>give a cluster its etcd back that lost more than half of its control planes</source>
+        <translation>restituisce etcd a un cluster che ha perso più della metà dei control plane</translation>
+    </message>
+    <message>
+        <source>list the Talos images that lie on the castle&apos;s storages</source>
+        <translation>elenca le immagini di Talos che si trovano sugli storage del castello</translation>
+    </message>
+    <message>
+        <source>delete those that this castle does not use</source>
+        <translation>elimina quelle che questo castello non usa</translation>
+    </message>
+    <message>
+        <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
+        <translation>guarda i server Proxmox del castello: certificato, token, diritti, archivi</translation>
+    </message>
+    <message>
+        <source>print what an administrator runs there to make a token with just the rights needed</source>
+        <translation>stampa ciò che un amministratore esegue lì per creare un token con i soli diritti necessari</translation>
+    </message>
+    <message>
+        <source>change one value in a castle file and nothing else in it</source>
+        <translation>modificare un valore in un file di castello e nient&apos;altro</translation>
+    </message>
+    <message>
+        <source>write a castle with an identity of its own, from the sample or from another castle</source>
+        <translation>scrivere un castello con identità propria, dall&apos;esempio o da un altro castello</translation>
+    </message>
+    <message>
+        <source>make a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
+        <translation>crea un castello da configurazioni Talos, un talconfig.yaml o file Terraform</translation>
+    </message>
+    <message>
+        <source>take over the secrets of a cluster that lives: a secrets.yaml of talosctl, or a control plane&apos;s config</source>
+        <translation>prendi i segreti di un cluster che vive: un secrets.yaml di talosctl, o la configurazione di un control plane</translation>
+    </message>
+    <message>
+        <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
+        <translation>stampa in chiaro i segreti Talos del castello, come li legge talosctl</translation>
+    </message>
+    <message>
+        <source>make the operator&apos;s age identity, keep it in the key store and print its recipient</source>
+        <translation>creare l&apos;identità age dell&apos;operatore, conservarla nell&apos;archivio delle chiavi e stamparne il destinatario</translation>
+    </message>
+    <message>
+        <source>print the recipient of the operator&apos;s age identity</source>
+        <translation>stampare il destinatario dell&apos;identità age dell&apos;operatore</translation>
+    </message>
+    <message>
+        <source>make the age identity that the cluster gets, which opens encrypted workloads and nothing else, and print its recipient</source>
+        <translation>crea l’identità age data al cluster, che apre i workload cifrati e nient’altro, e mostra il suo destinatario</translation>
+    </message>
+    <message>
+        <source>print the key with which the cluster reads the workloads repository, to be registered there</source>
+        <translation>mostra la chiave con cui il cluster legge il repository dei workload, da registrare lì</translation>
+    </message>
+    <message>
+        <source>have Flux look at Git now, and wait until everything, or one part such as longhorn, is as it stands there</source>
+        <translation>fa guardare Git a Flux ora, e attende che tutto, o una parte come longhorn, sia come sta lì</translation>
+    </message>
+    <message>
+        <source>show how the cluster differs from the workloads repository, and change nothing; the exit code is 2 when it does</source>
+        <translation>mostra in che cosa il cluster è diverso dal repository dei carichi, senza cambiare nulla; il codice d&apos;uscita è 2 se lo è</translation>
+    </message>
+    <message>
+        <source>have Flux leave everything, or one part, as it is</source>
+        <translation>fa lasciare a Flux tutto, o una parte, com&apos;è</translation>
+    </message>
+    <message>
+        <source>have Flux go on with what was suspended</source>
+        <translation>fa proseguire Flux con ciò che era sospeso</translation>
+    </message>
+    <message>
+        <source>store a secret, read from the terminal or standard input</source>
+        <translation>salvare un segreto, letto dal terminale o dallo standard input</translation>
+    </message>
+    <message>
+        <source>let castles send a provider&apos;s credentials to one more server</source>
+        <translation>consente ai castelli di inviare le credenziali di un provider a un altro server</translation>
+    </message>
+    <message>
+        <source>remove a secret from the key store</source>
+        <translation>rimuovere un segreto dall&apos;archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>show the lab and what is in it</source>
+        <translation>mostrare il lab e che cosa contiene</translation>
+    </message>
+    <message>
+        <source>empty the lab; from now on it plays that release of Proxmox VE</source>
+        <translation>svuota il laboratorio; da ora in poi simula quella versione di Proxmox VE</translation>
+    </message>
+    <message>
+        <source>end the lab; its world is gone</source>
+        <translation>terminare il lab; il suo mondo scompare</translation>
+    </message>
+    <message>
+        <source>put a VM that is not ours into the lab</source>
+        <translation>mettere nel lab una VM che non è nostra</translation>
+    </message>
+    <message>
+        <source>clone a VM in the lab by hand, with its tags and description</source>
+        <translation>clonare a mano una VM nel lab, con i suoi tag e la sua descrizione</translation>
+    </message>
+    <message>
+        <source>cut a host&apos;s power, for two minutes or so many seconds of the lab&apos;s time; 0 is for good</source>
+        <translation>toglie la corrente a un host, per due minuti o per tanti secondi del tempo del lab; 0 è per sempre</translation>
+    </message>
+    <message>
+        <source>error</source>
+        <comment>severity of a rule</comment>
+        <translation>errore</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <comment>severity of a rule</comment>
+        <translation>avviso</translation>
+    </message>
+    <message>
+        <source>Castello %1: Talos Linux clusters on Proxmox VE, from one file and back.
+
+Usage: castello [FILE] opens the window, castello COMMAND works without one:
+
+</source>
+        <translation>Castello %1: cluster Talos Linux su Proxmox VE, da un solo file e ritorno.
+
+Uso: castello [FILE] apre la finestra, castello COMANDO funziona senza:
+
+</translation>
+    </message>
+    <message>
+        <source>
+“castello help COMMAND” tells its options, “castello help rules” what a castle is checked for.
+Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
+</source>
+        <translation>
+“castello help COMANDO” ne dice le opzioni, “castello help rules” che cosa si controlla in un castello.
+Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
+</translation>
+    </message>
+    <message>
+        <source>%1 has no lifetime; write one, for example metadata.lifetime: 12h</source>
+        <translation>%1 non ha una durata di vita; scriverne una, ad esempio metadata.lifetime: 12h</translation>
+    </message>
+    <message>
+        <source>the machines of %1 do not tell since when they are there; destroy it without --expired</source>
+        <translation>le macchine di %1 non dicono da quando ci sono; distruggerlo senza --expired</translation>
+    </message>
+    <message>
+        <source>%1 is not there: there is nothing to destroy</source>
+        <translation>%1 non c&apos;è: non c&apos;è nulla da distruggere</translation>
+    </message>
+    <message>
+        <source>%1 is to live until %2: nothing was done</source>
+        <translation>%1 deve vivere fino al %2: non è stato fatto nulla</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minuto</numerusform>
+            <numerusform>%n minuti</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hour(s)</source>
+        <translation>
+            <numerusform>%n ora</numerusform>
+            <numerusform>%n ore</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n giorno</numerusform>
+            <numerusform>%n giorni</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>etcd has lost its majority for good. It is recovered from the data of %1, the newest there is; they are kept beside the castle first.</source>
+        <translation>etcd ha perso la maggioranza per sempre. Si recupera dai dati di %1, i più recenti che ci siano; prima vengono salvati accanto al castello.</translation>
+    </message>
+    <message>
+        <source>etcd has lost its majority for good. It is recovered from %1.</source>
+        <translation>etcd ha perso la maggioranza per sempre. Si recupera da %1.</translation>
+    </message>
+    <message>
+        <source>Lost is everything that was done in the cluster since %1, %2 ago.</source>
+        <comment>time, age</comment>
+        <translation>Si perde tutto ciò che è stato fatto nel cluster dal %1, %2 fa.</translation>
+    </message>
+    <message>
+        <source>Lost is everything that was done in the cluster since that file was made.</source>
+        <translation>Si perde tutto ciò che è stato fatto nel cluster da quando quel file è stato creato.</translation>
+    </message>
+    <message>
+        <source>%1 is wiped but for its config and its data disks, and starts anew.</source>
+        <translation>%1 viene cancellata, tranne la configurazione e i dischi dati, e si riavvia.</translation>
+    </message>
+    <message>
+        <source>%1 runs pods: copies of volumes that Longhorn has on its system disk are lost. Where a volume has no other, so is the volume.</source>
+        <translation>%1 esegue pod: le copie dei volumi che Longhorn ha sul suo disco di sistema sono perse. Se un volume non ne ha altre, è perso anche il volume.</translation>
+    </message>
+    <message>
+        <source>If %1 can come back, stop here and start them: then nothing is lost.</source>
+        <translation>Se %1 possono tornare, fermarsi qui e avviarli: allora non si perde nulla.</translation>
+    </message>
+    <message>
+        <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
+        <translation>%1 non risponde e può avere vecchi dati di etcd: non deve tornare con quelli. Avviare il suo host senza rete, e distruggere lì la sua VM.</translation>
+    </message>
+    <message>
+        <source>Volumes on other disks keep their data; Longhorn forgets replicas that are newer.</source>
+        <translation>I volumi su altri dischi conservano i dati; Longhorn dimentica le repliche più recenti.</translation>
+    </message>
+    <message>
+        <source>Waiting for the snapshot of %1</source>
+        <translation>In attesa dello snapshot di %1</translation>
+    </message>
+    <message>
+        <source>What etcd holds is kept in %1 (%2).</source>
+        <comment>file, size</comment>
+        <translation>Ciò che etcd contiene è salvato in %1 (%2).</translation>
+    </message>
+    <message>
+        <source>An operator opens it by hand: age -d -i IDENTITY-FILE %1 &gt; etcd.db</source>
+        <translation>Un operatore lo apre a mano: age -d -i FILE-IDENTITÀ %1 &gt; etcd.db</translation>
+    </message>
+    <message>
+        <source>Deleted, since there are newer ones: %1</source>
+        <translation>Eliminati, perché ce ne sono di più recenti: %1</translation>
+    </message>
+    <message>
+        <source>Type the castle&apos;s name to go ahead:</source>
+        <translation>Scrivere il nome del castello per procedere:</translation>
+    </message>
+    <message>
+        <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
+        <translation>etcd è tornato. “castello deploy” crea i control plane che mancano e attende che tutto sia a posto.</translation>
+    </message>
+    <message>
+        <source>%1 has no workloads repository; set versions.flux and gitops.workloads.remote</source>
+        <translation>%1 non ha un repository dei workload; imposta versions.flux e gitops.workloads.remote</translation>
+    </message>
+    <message>
+        <source>as in Git</source>
+        <translation>come in Git</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation>In attesa di %1</translation>
+    </message>
+    <message>
+        <source>%1 is read without a key.</source>
+        <translation>%1 si legge senza chiave.</translation>
+    </message>
+    <message>
+        <source>Register this key at %1, to read and to write; the cluster has its other half:</source>
+        <translation>Registra questa chiave presso %1, in lettura e scrittura; il cluster ha l&apos;altra metà:</translation>
+    </message>
+    <message>
+        <source>Register this key at %1, to read only; the cluster has its other half:</source>
+        <translation>Registra questa chiave su %1, in sola lettura; il cluster ha l’altra metà:</translation>
+    </message>
+    <message>
+        <source>Set secrets.cluster of the castle to this recipient; then the cluster opens what is encrypted for it, and nothing else:</source>
+        <translation>Imposta secrets.cluster del castello su questo destinatario; così il cluster apre quello che è cifrato per lui, e nient’altro:</translation>
+    </message>
+    <message>
+        <source>what was read makes no castle; please report it</source>
+        <translation>ciò che è stato letto non forma un castello; segnalalo, per favore</translation>
+    </message>
+    <message>
+        <source>%1 exists; name another file with --out</source>
+        <translation>%1 esiste; indica un altro file con --out</translation>
+    </message>
+    <message numerus="yes">
+        <source>Wrote %1 with %n machine(s).</source>
+        <translation>
+            <numerusform>Scritto %1 con %n macchina.</numerusform>
+            <numerusform>Scritto %1 con %n macchine.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Everything that was read is in it.</source>
+        <translation>Contiene tutto ciò che è stato letto.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) did not come along; they are listed above.</source>
+        <translation>
+            <numerusform>%n cosa non è stata portata; è elencata sopra.</numerusform>
+            <numerusform>%n cose non sono state portate; sono elencate sopra.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
+        <translation>%1 contiene già l&apos;identità di un operatore; “castello identity show” ne stampa il destinatario. Sostituirla farebbe perdere l&apos;accesso ai propri castelli</translation>
+    </message>
+    <message>
+        <source>Kept in %1 as “%2”. Make a copy of that entry in a safe place: whoever loses it loses the castles&apos; secrets. Recipient:</source>
+        <translation>Conservata la voce “%2”; archivio: %1. Farne una copia in un luogo sicuro: chi la perde, perde i segreti dei castelli. Destinatario:</translation>
+    </message>
+    <message>
+        <source>%1 holds no operator&apos;s identity; “castello identity new” makes one</source>
+        <translation>%1 non contiene l&apos;identità di un operatore; “castello identity new” ne crea una</translation>
+    </message>
+    <message>
+        <source>%1 (not shown):</source>
+        <translation>%1 (non mostrato):</translation>
+    </message>
+    <message>
+        <source>Kept in %1 as “%2”.</source>
+        <translation>Conservata la voce “%2”; archivio: %1.</translation>
+    </message>
+    <message>
+        <source>As before it is for %1 only.</source>
+        <translation>Come prima, è solo per %1.</translation>
+    </message>
+    <message>
+        <source>Castles may send “%1” to %2 now.</source>
+        <translation>Ora i castelli possono inviare “%1” a %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is not in %2 any more.</source>
+        <translation>La voce “%1” non c&apos;è più; archivio: %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is no VMID; write a number</source>
+        <translation>“%1” non è un VMID; scrivere un numero</translation>
+    </message>
+    <message>
+        <source>The lab does not run; a rehearsal starts it.</source>
+        <translation>Il lab non è in esecuzione; lo avvia una prova (castello rehearse).</translation>
+    </message>
+    <message>
+        <source>The lab runs, %1 times faster than life; its Proxmox is %2</source>
+        <translation>Il lab è in esecuzione, %1 volte più veloce del reale; il suo Proxmox è %2</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>in esecuzione</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>ferma</translation>
+    </message>
+    <message>
+        <source>The lab is empty.</source>
+        <translation>Il lab è vuoto.</translation>
+    </message>
+    <message>
+        <source>The lab does not run.</source>
+        <translation>Il lab non è in esecuzione.</translation>
+    </message>
+    <message>
+        <source>The lab has ended.</source>
+        <translation>Il lab è terminato.</translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) is in the lab.</source>
+        <translation>La VM %1 (%2) è nel lab.</translation>
+    </message>
+    <message>
+        <source>VM %1 is a clone of VM %2.</source>
+        <translation>La VM %1 è un clone della VM %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is no number of seconds; write one, or 0 for good</source>
+        <translation>“%1” non è un numero di secondi; scriverne uno, o 0 per sempre</translation>
+    </message>
+    <message>
+        <source>%1 is off, and stays so.</source>
+        <translation>%1 è spento, e resta così.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is off; it comes back in %n second(s).</source>
+        <translation>
+            <numerusform>%1 è spento; torna tra %n secondo.</numerusform>
+            <numerusform>%1 è spento; torna tra %n secondi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” cannot be read; name a secrets.yaml of talosctl</source>
+        <translation>“%1” non si può leggere; indica un secrets.yaml di talosctl</translation>
+    </message>
+    <message>
+        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1. Delete %2, or keep it where nobody else reads it.</source>
+        <translation>Ora il castello ha i segreti del cluster, cifrati, in %1. Elimina %2, oppure tienilo dove nessun altro lo legge.</translation>
+    </message>
+    <message>
+        <source>%1 has errors; nothing was done</source>
+        <translation>%1 contiene errori; non è stato fatto nulla</translation>
+    </message>
+    <message>
+        <source>the castle or the world is not as it was when the plan was made, and more would have to be done; nothing was done. Look at what is planned now, and make the plan again</source>
+        <translation>il castello o il mondo non è più com’era quando il piano è stato fatto e ci sarebbe altro da fare; non è stato fatto nulla. Guardare il piano attuale e rifare il piano</translation>
+    </message>
+    <message>
+        <source>Everything on these machines will be lost. Type the castle&apos;s name to go ahead:</source>
+        <translation>Tutto ciò che è su queste macchine andrà perso. Scrivere il nome del castello per procedere:</translation>
+    </message>
+    <message>
+        <source>Go ahead? Type yes:</source>
+        <translation>Procedere? Scrivere yes:</translation>
+    </message>
+    <message>
+        <source>warning: %1: %2</source>
+        <translation>avviso: %1: %2</translation>
+    </message>
+    <message>
+        <source>    most likely: %1 %2</source>
+        <comment>cause, remedy</comment>
+        <translation>    molto probabilmente: %1 %2</translation>
+    </message>
+    <message>
+        <source>Stopped: %1 steps done, %2 remain. Run the same command again to go on.</source>
+        <translation>Interrotto: %1 passi eseguiti, %2 rimasti. Eseguire di nuovo lo stesso comando per proseguire.</translation>
+    </message>
+    <message>
+        <source>Not finished: %1 steps done, %2 remain. Mend the cause and run the same command again to go on.</source>
+        <translation>Non completato: %1 passi eseguiti, %2 rimasti. Rimuovere la causa ed eseguire di nuovo lo stesso comando per proseguire.</translation>
+    </message>
+    <message>
+        <source>left over: %1</source>
+        <translation>rimasto: %1</translation>
+    </message>
+    <message>
+        <source>Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <translation>Fatto: %1 macchine sono come dice il castello. “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
+    </message>
+    <message>
+        <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
+        <translation>Fatto: di %1 non resta nessuna VM, nessun disco né altra risorsa. Le immagini restano per la prossima volta.</translation>
+    </message>
+    <message>
+        <source>the plan cannot be written to %1 (%2); choose another place</source>
+        <translation>il piano non può essere scritto in %1 (%2); scegliere un altro posto</translation>
+    </message>
+    <message>
+        <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
+        <translation>il piano %1 non è leggibile (%2); lo crea “castello plan FILE --out %1”</translation>
+    </message>
+    <message>
+        <source>the plan %1 was made for another castle file, for this one before it was changed, or for another place (the lab, or your providers); nothing was done. Make the plan again</source>
+        <translation>il piano %1 è stato fatto per un altro file di castello, per questo prima che venisse modificato o per un altro posto (il laboratorio o i provider); non è stato fatto nulla. Rifare il piano</translation>
+    </message>
+    <message>
+        <source>machine config: other values of %1</source>
+        <translation>configurazione della macchina: altri valori di %1</translation>
+    </message>
+    <message>
+        <source>%1 (was %2)</source>
+        <translation>%1 (era %2)</translation>
+    </message>
+    <message numerus="yes">
+        <source>  Git: %n file(s) of the workloads repository</source>
+        <translation>
+            <numerusform>  Git: %n file del repository dei workload</numerusform>
+            <numerusform>  Git: %n file del repository dei workload</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>        and %n more</source>
+        <translation>
+            <numerusform>        e %n altro</numerusform>
+            <numerusform>        e altri %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>  Flux brings about: %1</source>
+        <translation>  Flux realizza: %1</translation>
+    </message>
+    <message>
+        <source>Nothing to destroy.</source>
+        <translation>Nulla da distruggere.</translation>
+    </message>
+    <message>
+        <source>note: %1</source>
+        <translation>nota: %1</translation>
+    </message>
+    <message>
+        <source>not created</source>
+        <translation>non creata</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>nessuna risposta</translation>
+    </message>
+    <message>
+        <source>waits for its config</source>
+        <translation>attende configurazione</translation>
+    </message>
+    <message>
+        <source>joining</source>
+        <translation>in ingresso</translation>
+    </message>
+    <message>
+        <source>not Ready</source>
+        <translation>non Ready</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Ready</translation>
+    </message>
+    <message>
+        <source>etcd</source>
+        <translation>etcd</translation>
+    </message>
+    <message>
+        <source>the castle does not ask for it</source>
+        <translation>il castello non la richiede</translation>
+    </message>
+    <message>
+        <source>Flux: %1</source>
+        <translation>Flux: %1</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <comment>a part that Flux brings about</comment>
+        <translation>pronto</translation>
+    </message>
+    <message>
+        <source>%1 on %2: %3 of %4 machines Ready</source>
+        <translation>%1 su %2: %3 macchine su %4 Ready</translation>
+    </message>
+    <message>
+        <source>the lab (simulated)</source>
+        <translation>lab (simulato)</translation>
+    </message>
+    <message>
+        <source>  is to live until %1</source>
+        <translation>  deve vivere fino al %1</translation>
+    </message>
+    <message>
+        <source>  not touched: VM %1 (%2) on %3: %4</source>
+        <translation>  non toccata: VM %1 (%2) su %3: %4</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>non risponde</translation>
+    </message>
+    <message>
+        <source>%1 · ready</source>
+        <translation>%1 · pronta</translation>
+    </message>
+    <message>
+        <source>%1 · not ready yet</source>
+        <translation>%1 · non ancora pronta</translation>
+    </message>
+    <message>
+        <source>%1 · running</source>
+        <translation>%1 · in funzione</translation>
+    </message>
+    <message>
+        <source>%1 · switched off</source>
+        <translation>%1 · spenta</translation>
+    </message>
+    <message>
+        <source>%1, since %2</source>
+        <comment>what a provider is at, and a time</comment>
+        <translation>%1, dalle %2</translation>
+    </message>
+    <message>
+        <source>Provider now</source>
+        <translation>Il provider ora</translation>
+    </message>
+    <message>
+        <source>Patched by the cluster</source>
+        <translation>Modificato dal cluster</translation>
+    </message>
+    <message>
+        <source>Patched by the group</source>
+        <translation>Modificato dal gruppo</translation>
+    </message>
+    <message>
+        <source>Patched by itself</source>
+        <translation>Modificato da sé</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Stato</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Ruolo</translation>
+    </message>
+    <message>
+        <source>Address, %1</source>
+        <translation>Indirizzo, %1</translation>
+    </message>
+    <message>
+        <source>MAC, %1</source>
+        <translation>MAC, %1</translation>
+    </message>
+    <message>
+        <source>VM</source>
+        <translation>VM</translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation>ancora nessuna</translation>
+    </message>
+    <message>
+        <source>none yet; %1 %2 if that is free</source>
+        <translation>ancora nessuna; %1 %2 se libero</translation>
+    </message>
+    <message>
+        <source>Talos</source>
+        <translation>Talos</translation>
+    </message>
+    <message>
+        <source>Not as drawn</source>
+        <translation>Diverso dal disegno</translation>
+    </message>
+    <message>
+        <source>Identity</source>
+        <translation>Identità</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Macchine</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n drawn here</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n disegnata qui</numerusform>
+            <numerusform>%n disegnate qui</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 in use</source>
+        <translation>%1 di %2 in uso</translation>
+    </message>
+    <message>
+        <source>Cores</source>
+        <translation>Core</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Disco</translation>
+    </message>
+    <message>
+        <source>%1, from before it was renamed</source>
+        <translation>%1, precedente al cambio di nome</translation>
+    </message>
+    <message>
+        <source>Flux says</source>
+        <translation>Flux dice</translation>
+    </message>
+    <message>
+        <source>none yet; “Save as” gives one</source>
+        <translation>ancora nessuna; “Salva come” ne assegna una</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nome</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>a field and the network or disk that it is of</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>group %1</source>
+        <translation>gruppo %1</translation>
+    </message>
+    <message>
+        <source>The host’s name in %1. Another name means another host: machines that were made on the old one move.</source>
+        <translation>Il nome dell&apos;host in %1. Un altro nome indica un altro host: le macchine create su quello vecchio vengono spostate.</translation>
+    </message>
+    <message>
+        <source>Provider %1</source>
+        <translation>Provider %1</translation>
+    </message>
+    <message>
+        <source>Machines are called after it: NAME-1, NAME-2. A new name keeps the machines and their addresses; their host names change.</source>
+        <translation>Le macchine ne prendono il nome: NOME-1, NOME-2. Con un nome nuovo le macchine e i loro indirizzi restano; cambiano i nomi host.</translation>
+    </message>
+    <message>
+        <source>What groups and providers call this network.</source>
+        <translation>Il nome con cui gruppi e provider indicano questa rete.</translation>
+    </message>
+    <message>
+        <source>Its namespace on the cluster too. Under a new name it is another application, which does not see what the old one stored.</source>
+        <translation>Anche il suo namespace sul cluster. Con un nome nuovo è un’altra applicazione, che non vede quello che la vecchia ha salvato.</translation>
+    </message>
+    <message>
+        <source>What groups call this provider: NAME/HOST.</source>
+        <translation>Il nome con cui i gruppi indicano questo provider: NOME/HOST.</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versione</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n items</source>
+        <translation>
+            <numerusform>%n elemento</numerusform>
+            <numerusform>%n elementi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Selection</source>
+        <translation>Selezione</translation>
+    </message>
+    <message>
+        <source>What is changed here is changed in all of them.</source>
+        <translation>Ciò che si modifica qui viene modificato in tutti.</translation>
+    </message>
+    <message>
+        <source>Items of different kinds have no fields in common.</source>
+        <translation>Elementi di tipo diverso non hanno campi in comune.</translation>
+    </message>
+    <message>
+        <source>%1 ×%2</source>
+        <comment>a group and how many machines it has</comment>
+        <translation>%1 ×%2</translation>
+    </message>
+    <message>
+        <source>VIP</source>
+        <comment>shared address of the control planes</comment>
+        <translation>VIP</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s)</source>
+        <translation>
+            <numerusform>%n replica</numerusform>
+            <numerusform>%n repliche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>production</source>
+        <comment>issuer of certificates</comment>
+        <translation>produzione</translation>
+    </message>
+    <message>
+        <source>staging</source>
+        <comment>issuer of certificates</comment>
+        <translation>staging</translation>
+    </message>
+    <message>
+        <source>Castle %1</source>
+        <translation>Castello %1</translation>
+    </message>
+    <message>
+        <source>Host %1</source>
+        <translation>Host %1</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>Gruppo %1</translation>
+    </message>
+    <message>
+        <source>Control plane %1</source>
+        <translation>Control plane %1</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>Worker %1</translation>
+    </message>
+    <message>
+        <source>Network %1</source>
+        <translation>Rete %1</translation>
+    </message>
+    <message>
+        <source>Repository %1</source>
+        <translation>Repository %1</translation>
+    </message>
+    <message>
+        <source>Application %1</source>
+        <translation>Applicazione %1</translation>
+    </message>
+    <message>
+        <source>has errors</source>
+        <translation>contiene errori</translation>
+    </message>
+    <message>
+        <source>has warnings</source>
+        <translation>contiene avvisi</translation>
+    </message>
+    <message>
+        <source>has hints</source>
+        <translation>contiene suggerimenti</translation>
+    </message>
+    <message>
+        <source>create</source>
+        <comment>action of a plan</comment>
+        <translation>creare</translation>
+    </message>
+    <message>
+        <source>change</source>
+        <comment>action of a plan</comment>
+        <translation>modificare</translation>
+    </message>
+    <message>
+        <source>replace</source>
+        <comment>action of a plan</comment>
+        <translation>sostituire</translation>
+    </message>
+    <message>
+        <source>destroy</source>
+        <comment>action of a plan</comment>
+        <translation>distruggere</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <comment>action of a plan</comment>
+        <translation>nessuna modifica</translation>
+    </message>
+    <message>
+        <source>data disk %1</source>
+        <translation>disco dati %1</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>era %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2, %3 cores, %4</source>
+        <translation>%1 su %2, %3 core, %4</translation>
+    </message>
+    <message>
+        <source>VM %1 · %2</source>
+        <translation>VM %1 · %2</translation>
+    </message>
+    <message>
+        <source>why</source>
+        <comment>reason of a change in the plan</comment>
+        <translation>motivo</translation>
+    </message>
+    <message>
+        <source>lost for good</source>
+        <comment>data in the plan</comment>
+        <translation>perso per sempre</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <comment>file of a repository</comment>
+        <translation>nuovo</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <comment>file of a repository</comment>
+        <translation>modificato</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <comment>file of a repository</comment>
+        <translation>eliminato</translation>
+    </message>
+    <message>
+        <source>workloads repository</source>
+        <translation>repository dei workload</translation>
+    </message>
+    <message>
+        <source>is read first</source>
+        <translation>prima viene letto</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s) in Git</source>
+        <translation>
+            <numerusform>%n file in Git</numerusform>
+            <numerusform>%n file in Git</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>secrets of %1</source>
+        <translation>segreti di %1</translation>
+    </message>
+    <message>
+        <source>made once, kept encrypted beside the castle</source>
+        <translation>creati una sola volta, conservati cifrati accanto al castello</translation>
+    </message>
+    <message>
+        <source>Talos image</source>
+        <translation>immagine Talos</translation>
+    </message>
+    <message>
+        <source>on %1; shared, so it stays after a destroy</source>
+        <translation>su %1; è condivisa, quindi resta dopo una distruzione</translation>
+    </message>
+    <message>
+        <source>Kubernetes cluster</source>
+        <translation>cluster Kubernetes</translation>
+    </message>
+    <message>
+        <source>bootstrapped once, on %1</source>
+        <translation>bootstrap eseguito una sola volta, su %1</translation>
+    </message>
+    <message>
+        <source>runs on the cluster and makes of it what Git says</source>
+        <translation>gira sul cluster e ne fa quello che dice Git</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n part(s) that Flux brings about</source>
+        <translation>
+            <numerusform>%n parte realizzata da Flux</numerusform>
+            <numerusform>%n parti realizzate da Flux</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n machine(s)</source>
+        <translation>
+            <numerusform>%n macchina</numerusform>
+            <numerusform>%n macchine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>note</source>
+        <comment>line of a plan</comment>
+        <translation>nota</translation>
+    </message>
+    <message>
+        <source>The next deploy brings this line</source>
+        <translation>Questa riga arriva con il prossimo deploy</translation>
+    </message>
+    <message>
+        <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
+        <translation>Il castello non è mai stato salvato, quindi su disco non c&apos;è nulla con cui confrontarlo. Salvarlo prima.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted, so it cannot be compared here.</source>
+        <translation>%1 è cifrato, quindi qui non si può confrontare.</translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “castello generate” writes it, encrypted, to %1.</source>
+        <translation>Non ancora su disco. “castello generate” lo scrive, cifrato, in %1.</translation>
+    </message>
+    <message>
+        <source>No difference: %1 is as shown here.</source>
+        <translation>Nessuna differenza: %1 è come mostrato qui.</translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “castello generate” writes it to %1.</source>
+        <translation>Non ancora su disco. “castello generate” lo scrive in %1.</translation>
+    </message>
+    <message>
+        <source>Nothing was deployed from here yet. After a deploy, this shows what has changed since.</source>
+        <translation>Da qui non è ancora stato eseguito alcun deploy. Dopo un deploy, qui si vede che cosa è cambiato da allora.</translation>
+    </message>
+    <message>
+        <source>No difference: this is what was deployed last.</source>
+        <translation>Nessuna differenza: corrisponde all&apos;ultimo deploy.</translation>
+    </message>
+    <message>
+        <source>The castle no longer gives this file.</source>
+        <translation>Il castello non produce più questo file.</translation>
+    </message>
+    <message>
+        <source>In the text: “%1”, line %2</source>
+        <translation>Nel testo: “%1”, riga %2</translation>
+    </message>
+    <message>
+        <source>The castle would ask for other addresses than these have: %1.</source>
+        <translation>Il castello chiederebbe indirizzi diversi da quelli che hanno: %1.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API would leave %1, where every kubeconfig that was handed out looks for it.</source>
+        <translation>L&apos;API di Kubernetes lascerebbe %1, dove la cercano tutti i kubeconfig già distribuiti.</translation>
+    </message>
+    <message>
+        <source>Nothing happens to them before you deploy.</source>
+        <translation>Non succede nulla prima del prossimo deploy.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Give %n machine(s) that run another address?</source>
+        <translation>
+            <numerusform>Dare un altro indirizzo a una macchina in esecuzione?</numerusform>
+            <numerusform>Dare un altro indirizzo a %n macchine in esecuzione?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give a cluster that runs another address?</source>
+        <translation>Dare un altro indirizzo a un cluster in funzione?</translation>
+    </message>
+    <message>
+        <source>&amp;Change the castle</source>
+        <translation>&amp;Cambia il castello</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <comment>state of a step</comment>
+        <translation>in attesa</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <comment>state of a step</comment>
+        <translation>in corso</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <comment>state of a step</comment>
+        <translation>fatto</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <comment>state of a step</comment>
+        <translation>fallito</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <comment>state of a step</comment>
+        <translation>annullato</translation>
+    </message>
+    <message>
+        <source>not begun: a step before it failed</source>
+        <comment>state of a step</comment>
+        <translation>non iniziato: un passo precedente è fallito</translation>
+    </message>
+    <message>
+        <source>not begun: the run was ending</source>
+        <comment>state of a step</comment>
+        <translation>non iniziato: l&apos;esecuzione stava terminando</translation>
+    </message>
+    <message>
+        <source>Castello knows no web interface of this provider</source>
+        <translation>Castello non conosce un&apos;interfaccia web di questo provider</translation>
+    </message>
+    <message>
+        <source>Select a machine or a host first</source>
+        <translation>Selezionare prima una macchina o un host</translation>
+    </message>
+    <message>
+        <source>The lab has no web interface; choose the castle&apos;s own providers as the place</source>
+        <translation>Il laboratorio non ha un&apos;interfaccia web; scegliere come luogo i provider del castello</translation>
+    </message>
+    <message>
+        <source>This machine has no VM yet; a deploy makes it</source>
+        <translation>Questa macchina non ha ancora una VM; la crea un deploy</translation>
+    </message>
+    <message>
+        <source>Open &amp;in the browser</source>
+        <translation>Apr&amp;i nel browser</translation>
+    </message>
+    <message>
+        <source>No browser could be opened here. The address is:</source>
+        <translation>Qui non è stato possibile aprire un browser. L&apos;indirizzo è:</translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) on %3: %4 cores, %5, disks %6</source>
+        <translation>VM %1 (%2) su %3: %4 core, %5, dischi %6</translation>
+    </message>
+    <message>
+        <source>Its notes, which stay:</source>
+        <translation>Le sue note, che restano:</translation>
+    </message>
+    <message>
+        <source>It becomes %1. Its disks stay as they are; what changes:</source>
+        <translation>Diventa %1. I suoi dischi restano come sono; che cosa cambia:</translation>
+    </message>
+    <message>
+        <source>  its SMBIOS UUID, its tags, a last line in its notes: whose it is</source>
+        <translation>  il suo UUID SMBIOS, i suoi tag, un&apos;ultima riga nelle note: di chi è</translation>
+    </message>
+    <message>
+        <source>“%1” is no VMID; Proxmox shows it before the VM&apos;s name</source>
+        <translation>“%1” non è un VMID; Proxmox lo mostra prima del nome della VM</translation>
+    </message>
+    <message>
+        <source>Adopt it? Type yes:</source>
+        <translation>Adottarla? Scrivere yes:</translation>
+    </message>
+    <message>
+        <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
+        <translation>La VM %1 ora è %2; “castello plan” mostra che cosa resta da farle.</translation>
+    </message>
+    <message>
+        <source>in use by this castle</source>
+        <translation>in uso in questo castello</translation>
+    </message>
+    <message>
+        <source>No Talos image lies on the castle&apos;s storages; a deploy fetches what it needs.</source>
+        <translation>Nessuna immagine di Talos si trova sugli storage del castello; un deploy scarica quel che serve.</translation>
+    </message>
+    <message>
+        <source>Nothing to delete: no Talos image lies there that this castle does not use.</source>
+        <translation>Niente da eliminare: non c&apos;è nessuna immagine di Talos che questo castello non usi.</translation>
+    </message>
+    <message>
+        <source>Other castles that use one of these fetch it again when they need it.</source>
+        <translation>Altri castelli che ne usano una la scaricano di nuovo quando serve.</translation>
+    </message>
+    <message>
+        <source>Delete them? Type yes:</source>
+        <translation>Eliminarle? Scrivere yes:</translation>
+    </message>
+    <message>
+        <source>deleted: %1</source>
+        <translation>eliminata: %1</translation>
+    </message>
+    <message>
+        <source>  certificate %1
+  signed by %2, valid until %3</source>
+        <translation>  certificato %1
+  firmato da %2, valido fino al %3</translation>
+    </message>
+    <message>
+        <source>  made out for other names: %1</source>
+        <translation>  intestato ad altri nomi: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>  Proxmox VE %1, %n host(s), as %2</source>
+        <translation>
+            <numerusform>  Proxmox VE %1, %n host, come %2</numerusform>
+            <numerusform>  Proxmox VE %1, %n host, come %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A deploy has what it needs there.</source>
+        <translation>Lì un deploy ha quello che gli serve.</translation>
+    </message>
+    <message>
+        <source>“%1” names no token; write USER@REALM!NAME, like %2</source>
+        <translation>“%1” non indica un token; scrivere UTENTE@REALM!NOME, come %2</translation>
+    </message>
+    <message>
+        <source># for %1, as root on one of its hosts; the token&apos;s secret is printed once:</source>
+        <translation># per %1, come root su uno dei suoi host; il segreto del token viene stampato una volta sola:</translation>
+    </message>
+    <message>
+        <source>There is no entry “%1” in %2 yet: enter the token&apos;s secret.</source>
+        <translation>Non c&apos;è ancora una voce “%1” in %2: inserire il segreto del token.</translation>
+    </message>
+    <message>
+        <source>&amp;Connect to Proxmox VE…</source>
+        <translation>&amp;Collegarsi a Proxmox VE…</translation>
+    </message>
+    <message>
+        <source>Connect to Pro&amp;xmox VE…</source>
+        <translation>Collegarsi a Pro&amp;xmox VE…</translation>
+    </message>
+    <message>
+        <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
+        <translation>Porta nel castello gli host di un server Proxmox: certificato, token, diritti, archivi</translation>
+    </message>
+    <message>
+        <source>Open &amp;in Proxmox</source>
+        <translation>Apri &amp;in Proxmox</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written; the next preview has nothing to compare with</source>
+        <translation>%1 non si può scrivere; la prossima anteprima non avrà nulla con cui fare il confronto</translation>
+    </message>
+    <message>
+        <source>the lab does not run, and its secrets are gone with it: deploy to it first</source>
+        <translation>il lab non è in esecuzione e i suoi segreti sono scomparsi con esso: eseguirvi prima un deploy</translation>
+    </message>
+    <message>
+        <source>was done meanwhile</source>
+        <translation>è stato fatto nel frattempo</translation>
+    </message>
+    <message>
+        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
+        <translation>%1 non c&apos;è più: non ne resta nessuna VM, nessun disco né altra risorsa.</translation>
+    </message>
+    <message>
+        <source>The drawing and the images stay: Deploy makes it rise again.</source>
+        <translation>Il disegno e le immagini restano: Deploy lo fa risorgere.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 is deployed: %n machine(s) are as the castle says.</source>
+        <translation>
+            <numerusform>Deploy di %1 completato: %n macchina è come dice il castello.</numerusform>
+            <numerusform>Deploy di %1 completato: %n macchine sono come dice il castello.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This was a rehearsal: nothing left this computer.</source>
+        <translation>Questa era una prova: nulla è uscito da questo computer.</translation>
+    </message>
+    <message>
+        <source>All steps are done, but the result was not found as planned.</source>
+        <translation>Tutti i passi sono stati eseguiti, ma il risultato non corrisponde al piano.</translation>
+    </message>
+    <message>
+        <source>Plan again: the new plan says what is still to do.</source>
+        <translation>Pianificare di nuovo: il nuovo piano dice che cosa resta da fare.</translation>
+    </message>
+    <message>
+        <source>Look at the new plan and run it: it says what differs.</source>
+        <translation>Esaminare il nuovo piano ed eseguirlo: dice che cosa è diverso.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) remain.</source>
+        <translation>
+            <numerusform>Resta %n passo.</numerusform>
+            <numerusform>Restano %n passi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) are done and stay done.</source>
+        <translation>
+            <numerusform>%n passo è stato eseguito e resta valido.</numerusform>
+            <numerusform>%n passi sono stati eseguiti e restano validi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You cancelled the deploy of %1.</source>
+        <translation>Il deploy di %1 è stato annullato dall&apos;utente.</translation>
+    </message>
+    <message>
+        <source>You cancelled the destruction of %1.</source>
+        <translation>La distruzione di %1 è stata annullata dall&apos;utente.</translation>
+    </message>
+    <message>
+        <source>Resume goes on from here; Destroy takes away what exists.</source>
+        <translation>Riprendi prosegue da qui; Distruggi elimina ciò che esiste.</translation>
+    </message>
+    <message>
+        <source>Resume goes on from here.</source>
+        <translation>Riprendi prosegue da qui.</translation>
+    </message>
+    <message>
+        <source>Most likely: %1 %2</source>
+        <comment>cause, remedy</comment>
+        <translation>Molto probabilmente: %1 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of them waited for what failed.</source>
+        <translation>
+            <numerusform>%n di essi attendeva ciò che è fallito.</numerusform>
+            <numerusform>%n di essi attendevano ciò che è fallito.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See that the provider can be reached again, then Retry: it goes on from here.</source>
+        <translation>Assicurarsi che il provider sia di nuovo raggiungibile, poi Riprova: prosegue da qui.</translation>
+    </message>
+    <message>
+        <source>Mend the cause, then Retry: it goes on from here and repeats nothing.</source>
+        <translation>Rimuovere la causa, poi Riprova: prosegue da qui e non ripete nulla.</translation>
+    </message>
+    <message>
+        <source>Warning: %1: %2</source>
+        <translation>Avviso: %1: %2</translation>
+    </message>
+    <message>
+        <source>The lab ended while the run was on.</source>
+        <translation>Il lab è terminato durante l&apos;esecuzione.</translation>
+    </message>
+    <message>
+        <source>Retry starts a new lab. It is empty, so that everything is made anew.</source>
+        <translation>Riprova avvia un nuovo lab. È vuoto, quindi tutto viene creato da capo.</translation>
+    </message>
+    <message>
+        <source>You cancelled before anything was done.</source>
+        <translation>Annullato dall&apos;utente prima che venisse fatto qualcosa.</translation>
+    </message>
+    <message>
+        <source>Nothing was done.</source>
+        <translation>Non è stato fatto nulla.</translation>
+    </message>
+    <message>
+        <source>Plan again when you are ready.</source>
+        <translation>Pianificare di nuovo quando si è pronti.</translation>
+    </message>
+    <message>
+        <source>Mend the cause, then plan again.</source>
+        <translation>Rimuovere la causa, poi pianificare di nuovo.</translation>
+    </message>
+    <message>
+        <source>Nothing was done: the world has changed since this plan was made.</source>
+        <translation>Non è stato fatto nulla: il mondo è cambiato da quando è stato fatto questo piano.</translation>
+    </message>
+    <message>
+        <source>Look at the new plan and start again.</source>
+        <translation>Guarda il nuovo piano e ricomincia.</translation>
+    </message>
+    <message>
+        <source>Nothing to destroy: nothing of %1 exists here.</source>
+        <translation>Nulla da distruggere: qui non esiste nulla di %1.</translation>
+    </message>
+    <message>
+        <source>Nothing to do: the world is as the castle says.</source>
+        <translation>Nulla da fare: il mondo è come dice il castello.</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 min %2 s</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 here, %2 on real hardware</source>
+        <translation>%1 qui, %2 su hardware reale</translation>
+    </message>
+    <message>
+        <source>Give the castle an identity</source>
+        <comment>undo</comment>
+        <translation>Assegna un&apos;identità al castello</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;File</translation>
+    </message>
+    <message>
+        <source>Open r&amp;ecent</source>
+        <translation>Apri r&amp;ecenti</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>&amp;Modifica</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>&amp;Visualizza</translation>
+    </message>
+    <message>
+        <source>&amp;Go to</source>
+        <translation>&amp;Vai a</translation>
+    </message>
+    <message>
+        <source>&amp;Theme</source>
+        <translation>&amp;Tema</translation>
+    </message>
+    <message>
+        <source>&amp;Castle</source>
+        <translation>&amp;Castello</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <comment>menu</comment>
+        <translation>&amp;Esecuzione</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>&amp;Aiuto</translation>
     </message>
 </context>
 <context>
@@ -8075,21 +9494,6 @@ Dopo: %2</translation>
     <message>
         <source>Line %1, column %2</source>
         <translation>Riga %1, colonna %2</translation>
-    </message>
-</context>
-<context>
-    <name>castello::TextRanges</name>
-    <message>
-        <source>The text cannot be edited piece by piece; edit it by hand</source>
-        <translation>Il testo non si può modificare pezzo per pezzo; modificarlo a mano</translation>
-    </message>
-    <message>
-        <source>It is nested too deeply</source>
-        <translation>L&apos;annidamento è troppo profondo</translation>
-    </message>
-    <message>
-        <source>A key is no text</source>
-        <translation>Una chiave non è un testo</translation>
     </message>
 </context>
 <context>
@@ -8133,741 +9537,12 @@ Dopo: %2</translation>
         <source>The look at %1 was cancelled.</source>
         <translation>Il controllo di %1 è stato annullato.</translation>
     </message>
-    <message>
-        <source>%1 refused the connection after it had shown its certificate; the client certificate is probably not one of this cluster.</source>
-        <translation>%1 ha rifiutato la connessione dopo aver mostrato il suo certificato; probabilmente il certificato client non è di questo cluster.</translation>
-    </message>
-    <message>
-        <source>%1 could not be reached; check the address and that the server runs.</source>
-        <translation>%1 non è raggiungibile; controllare l&apos;indirizzo e che il server sia attivo.</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 is trusted, but made out for another name; use a name that it carries, or set its fingerprint to %2.</source>
-        <translation>Il certificato di %1 è attendibile, ma emesso per un altro nome; usare un nome che vi compare, o impostarne l&apos;impronta a %2.</translation>
-    </message>
-    <message>
-        <source>%1 shows another certificate than the pinned one. If it was renewed and you trust it, set the fingerprint to %2.</source>
-        <translation>%1 mostra un certificato diverso da quello fissato. Se è stato rinnovato ed è attendibile, impostare l&apos;impronta a %2.</translation>
-    </message>
-    <message>
-        <source>%1 shows a certificate that the cluster&apos;s own authority did not sign (fingerprint %2); check that the address belongs to this cluster and that the secrets bundle is its own.</source>
-        <translation>%1 mostra un certificato che l&apos;autorità del cluster non ha firmato (impronta %2); controllare che l&apos;indirizzo appartenga a questo cluster e che il bundle dei segreti sia il suo.</translation>
-    </message>
-    <message>
-        <source>%1 shows a certificate that this computer does not trust. If it is your server, set its fingerprint to %2 after comparing it with the one that the server itself shows.</source>
-        <translation>%1 mostra un certificato che questo computer non considera attendibile. Se il server è il proprio, impostarne l&apos;impronta a %2 dopo averla confrontata con quella mostrata dal server stesso.</translation>
-    </message>
-    <message>
-        <source>“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…</source>
-        <translation>“%1” non è un&apos;impronta SHA-256; scriverla come 32 coppie di cifre esadecimali: AA:BB:…</translation>
-    </message>
-    <message>
-        <source>%1, port %2, did not answer in time; check the address, and that no firewall stands between.</source>
-        <translation>%1, porta %2, non ha risposto in tempo; controllare l&apos;indirizzo e che non ci sia un firewall in mezzo.</translation>
-    </message>
-    <message>
-        <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
-        <translation>%1, porta %2, non è raggiungibile; controllare l&apos;indirizzo e che il server sia acceso.</translation>
-    </message>
-    <message>
-        <source>%1 shows a certificate that the pinned authority did not sign, or that is not valid now (fingerprint %2); check that the address belongs to this server. If its authority was made anew and you trust it, pin that one.</source>
-        <translation>%1 mostra un certificato che l&apos;autorità fissata non ha firmato, o che ora non è valido (impronta %2); controllare che l&apos;indirizzo sia di questo server. Se la sua autorità è stata rifatta ed è fidata, fissare quella.</translation>
-    </message>
-    <message>
-        <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
-        <translation>%1 appartiene a questo cluster, ma il suo certificato (impronta %2) è intestato a un altro nome o indirizzo. Il cluster lo rinnova poco dopo aver preso una nuova configurazione; se resta così, controlla che l’indirizzo sia quello giusto.</translation>
-    </message>
-    <message>
-        <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
-        <translation>%1, porta %2, non parla HTTPS; di solito la porta è %3.</translation>
-    </message>
 </context>
 <context>
     <name>castello::Validate</name>
     <message>
-        <source>the network&apos;s own address</source>
-        <translation>l&apos;indirizzo della rete stessa</translation>
-    </message>
-    <message>
-        <source>the broadcast address</source>
-        <translation>l&apos;indirizzo di broadcast</translation>
-    </message>
-    <message>
-        <source>the gateway</source>
-        <translation>il gateway</translation>
-    </message>
-    <message>
-        <source>the DHCP range</source>
-        <translation>l&apos;intervallo DHCP</translation>
-    </message>
-    <message>
-        <source>the virtual address</source>
-        <translation>l&apos;indirizzo virtuale</translation>
-    </message>
-    <message>
-        <source>the range of “%1”</source>
-        <translation>l&apos;intervallo di “%1”</translation>
-    </message>
-    <message>
-        <source>the load balancer&apos;s pool</source>
-        <translation>il pool del load balancer</translation>
-    </message>
-    <message>
-        <source>The gateway %1 is no address for a machine in %2</source>
-        <translation>Il gateway %1 non è un indirizzo per una macchina in %2</translation>
-    </message>
-    <message>
-        <source>The DHCP range is not inside %1</source>
-        <translation>L&apos;intervallo DHCP non è all&apos;interno di %1</translation>
-    </message>
-    <message>
-        <source>%1 overlaps %2 of “%3”; take another network</source>
-        <translation>%1 si sovrappone a %2 di “%3”; scegliere un&apos;altra rete</translation>
-    </message>
-    <message>
-        <source>“%1” is on no network; write a range of addresses for one</source>
-        <translation>“%1” non è su nessuna rete; scrivere un intervallo di indirizzi per almeno una</translation>
-    </message>
-    <message>
-        <source>There is no network “%1”; known are: %2</source>
-        <translation>La rete “%1” non esiste; quelle note sono: %2</translation>
-    </message>
-    <message>
-        <source>%1 is not inside %2</source>
-        <translation>%1 non è all&apos;interno di %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is too small for %n machine(s)</source>
-        <translation>
-            <numerusform>%1 è troppo piccolo per %n macchina</numerusform>
-            <numerusform>%1 è troppo piccolo per %n macchine</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is in %2 and in %3; an address can have one use only</source>
-        <translation>%1 ha due usi: %2 e %3; un indirizzo può averne uno solo</translation>
-    </message>
-    <message>
-        <source>The virtual address %1 is in none of the networks</source>
-        <translation>L&apos;indirizzo virtuale %1 non è in nessuna delle reti</translation>
-    </message>
-    <message>
-        <source>An endpoint address must be that of the only control plane; with several, write vip</source>
-        <translation>L&apos;indirizzo dell&apos;endpoint deve essere quello dell&apos;unico control plane; se sono più d&apos;uno, scrivere vip</translation>
-    </message>
-    <message>
-        <source>The pool %1 is in none of the networks</source>
-        <translation>Il pool %1 non è in nessuna delle reti</translation>
-    </message>
-    <message>
-        <source>%1 is not in the load balancer&apos;s pool (components.metallb.pool)</source>
-        <translation>%1 non è nel pool del load balancer (components.metallb.pool)</translation>
-    </message>
-    <message>
-        <source>Write %1</source>
-        <translation>Scrivere %1</translation>
-    </message>
-    <message>
-        <source>Flux needs the remote as an address: write %1</source>
-        <translation>A Flux serve il remote come indirizzo: scrivere %1</translation>
-    </message>
-    <message>
-        <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
-        <translation>Scrivere lettere minuscole, cifre e trattini, con una lettera o una cifra a entrambe le estremità.</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a castle</source>
-        <translation>“%1” non può essere il nome di un castello</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a group: its machines are called after it</source>
-        <translation>“%1” non può essere il nome di un gruppo: le sue macchine ne prendono il nome</translation>
-    </message>
-    <message>
-        <source>“%1” is not a domain</source>
-        <translation>“%1” non è un dominio</translation>
-    </message>
-    <message>
-        <source>“%1” is not a host name</source>
-        <translation>“%1” non è un nome di host</translation>
-    </message>
-    <message>
-        <source>Another group has the id “%1” already; machines would be mixed up</source>
-        <translation>Un altro gruppo ha già l&apos;id “%1”; le macchine verrebbero confuse</translation>
-    </message>
-    <message>
-        <source>There is no provider “%1”; known are: %2</source>
-        <translation>Il provider “%1” non esiste; quelli noti sono: %2</translation>
-    </message>
-    <message>
-        <source>%1 of memory is too little for Talos; give %2 at least</source>
-        <translation>%1 di memoria sono troppo pochi per Talos; darne almeno %2</translation>
-    </message>
-    <message>
-        <source>A system disk of %1 is too small for Talos; give %2 at least</source>
-        <translation>Un disco di sistema di %1 è troppo piccolo per Talos; dare almeno %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>A control plane should have %n core(s) or more</source>
-        <translation>
-            <numerusform>Un control plane dovrebbe avere almeno %n core</numerusform>
-            <numerusform>Un control plane dovrebbe avere almeno %n core</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>There is no control plane machine; a cluster needs one at least</source>
-        <translation>Non ci sono macchine control plane; un cluster ne richiede almeno una</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n control planes bear no more failures than one fewer; take an odd number</source>
-        <translation>
-            <numerusform>%n control plane non tollera più guasti di uno in meno; scegliere un numero dispari</numerusform>
-            <numerusform>%n control plane non tollerano più guasti di uno in meno; scegliere un numero dispari</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>etcd works while more than half of its members do: %1 of %2 must live.</source>
-        <translation>etcd funziona finché funziona più della metà dei suoi membri: devono restare vivi %1 su %2.</translation>
-    </message>
-    <message>
-        <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
-        <translation>Questo non è l&apos;indirizzo di un server Proxmox; scriverlo come https://192.168.1.10:8006</translation>
-    </message>
-    <message>
-        <source>This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal digits with colons</source>
-        <translation>Questa non è un&apos;impronta SHA-256; scrivere 32 coppie di cifre esadecimali separate da due punti</translation>
-    </message>
-    <message>
-        <source>“%1” is used by “%2”, and there is no bridge for it here</source>
-        <translation>“%1” è usata da “%2”, ma qui non c&apos;è un bridge per essa</translation>
-    </message>
-    <message>
-        <source>Proxmox has VMIDs from %1 to %2</source>
-        <translation>Proxmox ha VMID da %1 a %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>This range is too small for %n machine(s)</source>
-        <translation>
-            <numerusform>Questo intervallo è troppo piccolo per %n macchina</numerusform>
-            <numerusform>Questo intervallo è troppo piccolo per %n macchine</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” has VMID %2 as well; take ranges that do not meet</source>
-        <translation>Anche “%1” ha il VMID %2; scegliere intervalli che non si sovrappongano</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a data disk; write up to 34 letters, digits and dashes</source>
-        <translation>“%1” non può essere il nome di un disco dati; scrivere fino a 34 lettere, cifre e trattini</translation>
-    </message>
-    <message>
-        <source>A data disk of %1 is too small; give %2 at least</source>
-        <translation>Un disco dati di %1 è troppo piccolo; dare almeno %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>There is no %1: “%2” has %n machine(s)</source>
-        <translation>
-            <numerusform>%1 non esiste: “%2” ha %n macchina</numerusform>
-            <numerusform>%1 non esiste: “%2” ha %n macchine</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} in a group</source>
-        <translation>Nessuna macchina ha un disco dati per Longhorn; scrivere dataDisks: {longhorn: 100GiB} in un gruppo</translation>
-    </message>
-    <message numerus="yes">
-        <source>Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded</source>
-        <translation>
-            <numerusform>Solo %n macchina ha un disco dati per Longhorn, quindi i volumi restano degradati</numerusform>
-            <numerusform>Solo %n macchine hanno un disco dati per Longhorn, quindi i volumi restano degradati</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” is no known version; write it like %2</source>
-        <translation>“%1” non è una versione conosciuta; scriverla come %2</translation>
-    </message>
-    <message>
-        <source>Talos %1 does not understand machine configs of the newer contract %2</source>
-        <translation>Talos %1 non comprende i machine config del contract più recente %2</translation>
-    </message>
-    <message>
-        <source>Talos %1 is not known; known are v1.%2 to v1.%3</source>
-        <translation>Talos %1 non è noto; le versioni note vanno da v1.%2 a v1.%3</translation>
-    </message>
-    <message>
-        <source>Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4</source>
-        <translation>Talos %1 esegue Kubernetes da v1.%2 a v1.%3, non %4</translation>
-    </message>
-    <message>
-        <source>“gitops.workloads” needs Flux; write its version as versions.flux</source>
-        <translation>“gitops.workloads” richiede Flux; scriverne la versione come versions.flux</translation>
-    </message>
-    <message>
-        <source>“components.longhorn” needs a version; write it as versions.longhorn</source>
-        <translation>“components.longhorn” richiede una versione; scriverla come versions.longhorn</translation>
-    </message>
-    <message>
-        <source>Kubernetes has no address yet; give it a virtual one (vip)</source>
-        <translation>Kubernetes non ha ancora un indirizzo; dargliene uno virtuale (vip)</translation>
-    </message>
-    <message>
-        <source>This remote is an example; write your repository&apos;s</source>
-        <translation>Questo remote è un esempio; scrivere quello del proprio repository</translation>
-    </message>
-    <message>
-        <source>“%1” is not an e-mail address</source>
-        <translation>“%1” non è un indirizzo e-mail</translation>
-    </message>
-    <message>
-        <source>This e-mail address is an example, which the issuer refuses; write yours</source>
-        <translation>Questo indirizzo e-mail è un esempio, che l&apos;autorità emittente rifiuta; scrivere il proprio</translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation>Rimuovere %1</translation>
-    </message>
-    <message>
-        <source>Set %1 to %2</source>
-        <translation>Impostare %1 a %2</translation>
-    </message>
-    <message>
-        <source>Add host %2 and place %1 there</source>
-        <translation>Aggiungere l&apos;host %2 e collocarvi %1</translation>
-    </message>
-    <message>
-        <source>Place %1 on %2</source>
-        <translation>Collocare %1 su %2</translation>
-    </message>
-    <message>
-        <source>Add network %2 and connect %1</source>
-        <translation>Aggiungere la rete %2 e collegarvi %1</translation>
-    </message>
-    <message>
-        <source>Connect %1 to %2</source>
-        <translation>Collegare %1 a %2</translation>
-    </message>
-    <message>
-        <source>Use %1</source>
-        <translation>Usare %1</translation>
-    </message>
-    <message>
-        <source>Use %1-%2</source>
-        <translation>Usare %1-%2</translation>
-    </message>
-    <message>
-        <source>Add data disks for Longhorn</source>
-        <translation>Aggiungere dischi dati per Longhorn</translation>
-    </message>
-    <message>
-        <source>Write the address of your router in this network, or correct the network itself.</source>
-        <translation>Scrivi l’indirizzo del tuo router in questa rete, o correggi la rete stessa.</translation>
-    </message>
-    <message>
-        <source>Write the range that your router gives out in this network, or nothing when none does.</source>
-        <translation>Scrivi l’intervallo che il tuo router assegna in questa rete, o niente se nessuno lo fa.</translation>
-    </message>
-    <message>
-        <source>Take other addresses in “%1” or in “%2”.</source>
-        <translation>Scegli altri indirizzi in “%1” o in “%2”.</translation>
-    </message>
-    <message>
-        <source>Take addresses of a network of the castle that nothing else uses, machines and DHCP included.</source>
-        <translation>Scegli indirizzi di una rete del castello che nient’altro usa, macchine e DHCP compresi.</translation>
-    </message>
-    <message>
-        <source>Take an address of the pool.</source>
-        <translation>Scegli un indirizzo del pool.</translation>
-    </message>
-    <message>
-        <source>Flux does not reach this remote; write an address with ssh:// or https://</source>
-        <translation>Flux non raggiunge questo remoto; scrivi un indirizzo con ssh:// o https://</translation>
-    </message>
-    <message>
-        <source>This is no age recipient; write one that begins with age1 and has 62 characters</source>
-        <translation>Questo non è un destinatario age; scrivine uno che comincia con age1 e ha 62 caratteri</translation>
-    </message>
-    <message>
-        <source>Give the group that was never deployed another id.</source>
-        <translation>Dai un altro id al gruppo che non è mai stato installato.</translation>
-    </message>
-    <message>
-        <source>Write the one at which Let’s Encrypt reaches you.</source>
-        <translation>Scrivi quello a cui Let’s Encrypt ti raggiunge.</translation>
-    </message>
-    <message>
-        <source>Take a newer Talos, or the contract of this one.</source>
-        <translation>Scegli un Talos più recente, o il contratto di questo.</translation>
-    </message>
-    <message>
-        <source>Take one of these.</source>
-        <translation>Scegline una di queste.</translation>
-    </message>
-    <message>
-        <source>Take one of these, or another Talos.</source>
-        <translation>Scegline una di queste, o un altro Talos.</translation>
-    </message>
-    <message>
-        <source>The machines are cloned from a template, so that “%1” has no meaning; remove one of the two</source>
-        <translation>Le macchine sono clonate da un template, perciò “%1” non ha significato; togli uno dei due</translation>
-    </message>
-    <message>
-        <source>Remove “%1”</source>
-        <translation>Togli “%1”</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of a template; write its name, or its VMID</source>
-        <translation>“%1” non può essere il nome di un template; scrivi il nome, o il VMID</translation>
-    </message>
-    <message>
-        <source>VMID %1 is on one host, and there are machines on %2</source>
-        <translation>Il VMID %1 è su un solo host, e ci sono macchine su %2</translation>
-    </message>
-    <message>
-        <source>a clone comes to be where its template is: make one on each of these hosts, and write the name that all of them have</source>
-        <translation>un clone nasce dov’è il suo template: creane uno su ciascuno di questi host e scrivi il nome che hanno tutti</translation>
-    </message>
-    <message>
-        <source>Without a template nothing is cloned</source>
-        <translation>Senza un template non si clona nulla</translation>
-    </message>
-    <message>
-        <source>Remove “linkedClone”</source>
-        <translation>Togli “linkedClone”</translation>
-    </message>
-    <message>
-        <source>This is not a certificate; write what stands in /etc/pve/pve-root-ca.pem of the server</source>
-        <translation>Questo non è un certificato; scrivere ciò che sta in /etc/pve/pve-root-ca.pem del server</translation>
-    </message>
-    <message>
         <source>Nothing in Proxmox can be called “%1”; write the name as Proxmox shows it</source>
         <translation>In Proxmox nulla può chiamarsi “%1”; scrivere il nome come lo mostra Proxmox</translation>
-    </message>
-    <message>
-        <source>Kubernetes does not take the label “%1=%2”</source>
-        <translation>Kubernetes non accetta l&apos;etichetta “%1=%2”</translation>
-    </message>
-    <message>
-        <source>Names and values are up to 63 letters, digits, dashes, dots and underscores; a domain may stand before the name.</source>
-        <translation>Nomi e valori hanno al massimo 63 lettere, cifre, trattini, punti e trattini bassi; prima del nome può stare un dominio.</translation>
-    </message>
-    <message>
-        <source>Kubernetes refuses a worker that labels itself “%1”</source>
-        <translation>Kubernetes rifiuta un worker che si dà l&apos;etichetta “%1”</translation>
-    </message>
-    <message>
-        <source>Remove the label</source>
-        <translation>Rimuovi l&apos;etichetta</translation>
-    </message>
-    <message>
-        <source>Without kube-proxy nothing leads services to their pods: flannel does not</source>
-        <translation>Senza kube-proxy nulla porta i servizi ai loro pod: flannel non lo fa</translation>
-    </message>
-    <message>
-        <source>“%1=%2” is no taint; write it like %3</source>
-        <translation>“%1=%2” non è un taint; scriverlo come %3</translation>
-    </message>
-    <message>
-        <source>“%1” is no address of a registry; write it like %2</source>
-        <translation>“%1” non è l&apos;indirizzo di un registry; scriverlo come %2</translation>
-    </message>
-    <message>
-        <source>There is no Talos contract %1; known are v1.%2 to v1.%3</source>
-        <translation>Non esiste un contratto Talos %1; sono noti da v1.%2 a v1.%3</translation>
-    </message>
-    <message>
-        <source>Labels of kubernetes.io are its own; take a domain of yours. With one that is refused, the machine gets none at all.</source>
-        <translation>Le etichette di kubernetes.io sono le sue; prendere un dominio proprio. Con una rifiutata, la macchina non ne riceve nessuna.</translation>
-    </message>
-    <message>
-        <source>Workers refuse a config with %1; move this patch to the group of the control planes</source>
-        <translation>I worker rifiutano una configurazione con %1; spostare questa modifica nel gruppo dei control plane</translation>
-    </message>
-    <message>
-        <source>%1 is too large or too small for services; take one from /%2 to /%3</source>
-        <translation>%1 è troppo grande o troppo piccola per i servizi; prendine una da /%2 a /%3</translation>
-    </message>
-    <message>
-        <source>%1 has room for the pods of %2 machines, and there are %3; take a larger one</source>
-        <translation>%1 ha posto per i pod di %2 macchine, e sono %3; prendine una più grande</translation>
-    </message>
-    <message>
-        <source>Each machine gets a /%1 of it for its pods.</source>
-        <translation>Ogni macchina ne riceve una /%1 per i suoi pod.</translation>
-    </message>
-    <message>
-        <source>All control planes live on %1; when it is gone, so is the cluster</source>
-        <translation>Tutti i control plane vivono su %1; quando manca lui, manca il cluster</translation>
-    </message>
-    <message numerus="yes">
-        <source>The castle has %n host(s). With the control planes on several of them etcd bears the loss of one.</source>
-        <translation>
-            <numerusform>Il castello ha %n host. Con i control plane su più host etcd sopporta la perdita di uno.</numerusform>
-            <numerusform>Il castello ha %n host. Con i control plane su più host etcd sopporta la perdita di uno.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Talos does not run on a processor like %1</source>
-        <translation>Talos non funziona su un processore come %1</translation>
-    </message>
-    <message>
-        <source>Take the usual type</source>
-        <translation>Usa il tipo consueto</translation>
-    </message>
-    <message>
-        <source>Spread %1 over all hosts</source>
-        <translation>Distribuisci %1 su tutti gli host</translation>
-    </message>
-    <message>
-        <source>“%1” is on %2, and each has a gateway; leave it to the one on which the machines are to talk to each other</source>
-        <translation>“%1” è su %2, e ognuna ha un gateway; lascialo a quella su cui le macchine devono parlarsi</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s endpoint is an address in none of them, or a name, so it does not tell which one that is.</source>
-        <translation>L’accesso al cluster è un indirizzo in nessuna di esse, o un nome, quindi non dice quale sia.</translation>
-    </message>
-    <message>
-        <source>“%1” is no image</source>
-        <translation>“%1” non è un’immagine</translation>
-    </message>
-    <message>
-        <source>Write its registry, name and version: ghcr.io/tazlab/blog:1.4.</source>
-        <translation>Scrivi registro, nome e versione: ghcr.io/tazlab/blog:1.4.</translation>
-    </message>
-    <message>
-        <source>“%1” has no version, and may be another image at the next birth</source>
-        <translation>“%1” non ha una versione, e alla prossima nascita può essere un’altra immagine</translation>
-    </message>
-    <message>
-        <source>“%1” is the namespace of something else</source>
-        <translation>“%1” è il namespace di qualcos’altro</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be the name of an application</source>
-        <translation>“%1” non può essere il nome di un’applicazione</translation>
-    </message>
-    <message>
-        <source>“%1” is no name on the web</source>
-        <translation>“%1” non è un nome sul web</translation>
-    </message>
-    <message>
-        <source>%1 leads to “%2” already</source>
-        <translation>%1 porta già a “%2”</translation>
-    </message>
-    <message>
-        <source>Nothing leads people to %1: the castle has no ingress</source>
-        <translation>Niente porta le persone a %1: il castello non ha un ingress</translation>
-    </message>
-    <message>
-        <source>Applications reach the cluster through Flux, which is not there</source>
-        <translation>Le applicazioni arrivano sul cluster tramite Flux, che non c’è</translation>
-    </message>
-    <message>
-        <source>Write up to %1 small letters, digits and dashes, a letter first.</source>
-        <translation>Scrivere fino a %1 lettere minuscole, cifre e trattini, con una lettera all&apos;inizio.</translation>
-    </message>
-    <message>
-        <source>Give the application another name.</source>
-        <translation>Dare all&apos;applicazione un altro nome.</translation>
-    </message>
-    <message>
-        <source>Write a name, without https:// and without a path.</source>
-        <translation>Scrivere un nome, senza https:// e senza percorso.</translation>
-    </message>
-    <message>
-        <source>Give each application a name of its own on the web.</source>
-        <translation>Dare a ogni applicazione un nome proprio sul web.</translation>
-    </message>
-    <message>
-        <source>Nothing installs the components: the castle has no Flux</source>
-        <translation>Nulla installa i componenti: il castello non ha Flux</translation>
-    </message>
-    <message>
-        <source>This remote holds a password or token, for everybody to read</source>
-        <translation>Questo indirizzo contiene una password o un token, leggibile da tutti</translation>
-    </message>
-    <message>
-        <source>Take it out, revoke it, and keep a new one with “castello secret set NAME”; credentials names it.</source>
-        <translation>Toglierlo, revocarlo e conservarne uno nuovo con “castello secret set NOME”; credentials lo nomina.</translation>
-    </message>
-    <message>
-        <source>the load balancer in front of the control planes</source>
-        <translation>il bilanciatore di carico davanti ai control plane</translation>
-    </message>
-    <message>
-        <source>“%1” is no host name</source>
-        <translation>“%1” non è un nome host</translation>
-    </message>
-    <message>
-        <source>Write it without https:// and without a port.</source>
-        <translation>Scrivilo senza https:// e senza porta.</translation>
-    </message>
-    <message>
-        <source>Images cannot be tagged with the branch “%1”</source>
-        <translation>Le immagini non possono essere etichettate con il ramo “%1”</translation>
-    </message>
-    <message>
-        <source>Take one of letters, digits, dots and dashes: main.</source>
-        <translation>Prendine uno di lettere, cifre, punti e trattini: main.</translation>
-    </message>
-    <message>
-        <source>Flux cannot write new versions to %1</source>
-        <translation>Flux non può scrivere nuove versioni in %1</translation>
-    </message>
-    <message>
-        <source>Write gitops.workloads.remote with ssh://: then the cluster has a key.</source>
-        <translation>Scrivi gitops.workloads.remote con ssh://: allora il cluster ha una chiave.</translation>
-    </message>
-    <message>
-        <source>“cni: cilium” needs a version; write it as versions.cilium</source>
-        <translation>“cni: cilium” richiede una versione; scrivila come versions.cilium</translation>
-    </message>
-    <message>
-        <source>Until there is an image, an empty web server runs, which answers on port %1 only</source>
-        <translation>Finché non c&apos;è un&apos;immagine gira un server web vuoto, che risponde solo sulla porta %1</translation>
-    </message>
-    <message>
-        <source>Give the image the version that is to run first.</source>
-        <translation>Dai all&apos;immagine la versione che deve girare per prima.</translation>
-    </message>
-    <message>
-        <source>Add the version: %1:1.4.</source>
-        <translation>Aggiungi la versione: %1:1.4.</translation>
-    </message>
-    <message>
-        <source>Nothing gives the ingress an address, and it waits for one for ever</source>
-        <translation>Nulla dà un indirizzo all&apos;ingress, che lo attende per sempre</translation>
-    </message>
-    <message>
-        <source>Write free addresses of a network as components.metallb.pool.</source>
-        <translation>Scrivi indirizzi liberi di una rete in components.metallb.pool.</translation>
-    </message>
-    <message>
-        <source>Add components.traefik, and free addresses of a network as components.metallb.pool.</source>
-        <translation>Aggiungi components.traefik, e indirizzi liberi di una rete in components.metallb.pool.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be the IPv6 half of %2</source>
-        <translation>%1 non può essere la metà IPv6 di %2</translation>
-    </message>
-    <message>
-        <source>The network itself has IPv4 addresses, and this one is a /64 or larger, for example fd00:1::/64.</source>
-        <translation>La rete stessa ha indirizzi IPv4, e questa è una /64 o più grande, per esempio fd00:1::/64.</translation>
-    </message>
-    <message>
-        <source>The gateway %1 is not in the network&apos;s IPv6 half</source>
-        <translation>Il gateway %1 non è nella metà IPv6 della rete</translation>
-    </message>
-    <message>
-        <source>Write the address that your router has there, or nothing where the router tells it by itself.</source>
-        <translation>Scrivi l&apos;indirizzo che il tuo router ha lì, o nulla se il router lo comunica da sé.</translation>
-    </message>
-    <message>
-        <source>%1 is the gateway, and %2 gets it, too</source>
-        <translation>%1 è il gateway, e lo riceve anche %2</translation>
-    </message>
-    <message>
-        <source>The IPv6 addresses of machines end like their IPv4 ones: give the group another range, or your router another address.</source>
-        <translation>Gli indirizzi IPv6 delle macchine finiscono come quelli IPv4: dai al gruppo un altro intervallo, o al router un altro indirizzo.</translation>
-    </message>
-    <message>
-        <source>cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.</source>
-        <translation>cluster.%1 ha indirizzi IPv4, e cluster.%1Ipv6 ha quelli IPv6.</translation>
-    </message>
-    <message>
-        <source>Pods are to have IPv6 addresses, and the machines of “%1” have none</source>
-        <translation>I pod devono avere indirizzi IPv6, e le macchine di “%1” non ne hanno</translation>
-    </message>
-    <message>
-        <source>Write an IPv6 network in networks.%1.ipv6.</source>
-        <translation>Scrivi una rete IPv6 in networks.%1.ipv6.</translation>
-    </message>
-    <message>
-        <source>Give pods IPv4 addresses only</source>
-        <translation>Dai ai pod solo indirizzi IPv4</translation>
-    </message>
-    <message>
-        <source>Nothing says which token opens your DNS</source>
-        <translation>Nulla dice quale token apre il tuo DNS</translation>
-    </message>
-    <message>
-        <source>Keep one that may edit the zone with “castello secret set NAME”, and write that name here.</source>
-        <translation>Conservane uno che può modificare la zona con “castello secret set NOME”, e scrivi qui quel nome.</translation>
-    </message>
-    <message>
-        <source>“%1” gives no keys for disks</source>
-        <translation>“%1” non fornisce chiavi per i dischi</translation>
-    </message>
-    <message>
-        <source>Write %1, with which each machine makes the key of its own UUID, or the address of a key server like %2.</source>
-        <translation>Scrivi %1, con cui ogni macchina ricava la chiave dal proprio UUID, o l&apos;indirizzo di un server di chiavi come %2.</translation>
-    </message>
-    <message>
-        <source>Data disks stay readable under the contract v1.9; raise versions.contract, or encrypt nothing</source>
-        <translation>Con il contratto v1.9 i dischi dati restano leggibili; alza versions.contract, oppure non cifrare nulla</translation>
-    </message>
-    <message>
-        <source>%1 is more than Kubernetes can give to machines; take a /%2 or a smaller one</source>
-        <translation>%1 è più di quanto Kubernetes possa dare alle macchine; prendine una /%2 o più piccola</translation>
-    </message>
-    <message>
-        <source>“%1” is no folder within the repository</source>
-        <translation>“%1” non è una cartella dentro il repository</translation>
-    </message>
-    <message>
-        <source>Write the way to it from the repository&apos;s top: clusters/home.</source>
-        <translation>Scrivi il percorso a partire dalla cima del repository: clusters/home.</translation>
-    </message>
-    <message>
-        <source>a name server</source>
-        <translation>un server DNS</translation>
-    </message>
-    <message>
-        <source>a time server</source>
-        <translation>un server NTP</translation>
-    </message>
-    <message>
-        <source>a server that the machines use</source>
-        <translation>un server usato dalle macchine</translation>
-    </message>
-    <message>
-        <source>a Git server</source>
-        <translation>un server Git</translation>
-    </message>
-    <message>
-        <source>the mirror of %1</source>
-        <translation>il mirror di %1</translation>
-    </message>
-    <message>
-        <source>the server with the keys of the disks</source>
-        <translation>il server con le chiavi dei dischi</translation>
-    </message>
-    <message>
-        <source>the registry of “%1”</source>
-        <translation>il registry di “%1”</translation>
-    </message>
-    <message>
-        <source>%1 belongs to %2, and %3 has it, too; an address can have one use only</source>
-        <translation>%1 appartiene a %2, e ce l’ha anche %3; un indirizzo può avere un solo uso</translation>
-    </message>
-    <message>
-        <source>%1 belongs to %2, and %3 has it, too; that is right only where this server runs on the cluster</source>
-        <translation>%1 appartiene a %2, e ce l’ha anche %3; è giusto solo se questo server gira sul cluster</translation>
-    </message>
-    <message>
-        <source>%1 belongs to %2, and %3 reaches over it; no machine has it yet</source>
-        <translation>%1 appartiene a %2, e %3 lo comprende; nessuna macchina lo ha ancora</translation>
-    </message>
-    <message>
-        <source>Take other addresses in “%1”.</source>
-        <translation>Usare altri indirizzi in “%1”.</translation>
-    </message>
-    <message>
-        <source>Take other addresses in “%1”, or correct “%2”.</source>
-        <translation>Usare altri indirizzi in “%1”, o correggere “%2”.</translation>
-    </message>
-    <message>
-        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
-        <translation>“%1” non ha un host su cui vivere; indicarne uno, per esempio [home/%2]</translation>
     </message>
 </context>
 <context>
@@ -8912,133 +9587,6 @@ Dopo: %2</translation>
     <message>
         <source>the task of an interrupted run to end</source>
         <translation>in attesa che termini il task di un&apos;esecuzione interrotta</translation>
-    </message>
-    <message>
-        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it in Proxmox and plan again</source>
-        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla in Proxmox e rifare il piano</translation>
-    </message>
-    <message>
-        <source>VM %1 of %2 is gone; plan again</source>
-        <translation>la VM %1 di %2 non c&apos;è più; rifare il piano</translation>
-    </message>
-    <message>
-        <source>%1 of the castle %2, made by Castello. The next line says whose it is: leave it as it is.</source>
-        <translation>%1 del castello %2, creata da Castello. La riga seguente dice a chi appartiene: lasciarla com&apos;è.</translation>
-    </message>
-    <message>
-        <source>the image %1 is not on %2 any more; deploy again</source>
-        <translation>l&apos;immagine %1 non è più su %2; ripetere il deploy</translation>
-    </message>
-    <message>
-        <source>VM %1 to appear; the answer to the create call was lost</source>
-        <translation>in attesa che compaia la VM %1; la risposta alla chiamata di creazione è andata persa</translation>
-    </message>
-    <message>
-        <source>VM %1 to be unlocked (%2)</source>
-        <translation>in attesa che la VM %1 sia sbloccata (%2)</translation>
-    </message>
-    <message>
-        <source>%1 is not in the castle any more; plan again</source>
-        <translation>%1 non è più nel castello; rifare il piano</translation>
-    </message>
-    <message>
-        <source>Proxmox to say whether VMID %1 is free</source>
-        <translation>in attesa che Proxmox dica se il VMID %1 è libero</translation>
-    </message>
-    <message>
-        <source>VM %1 was created and is not there; look at its task in Proxmox and deploy again</source>
-        <translation>la VM %1 è stata creata ma non c&apos;è; controllarne il task in Proxmox e ripetere il deploy</translation>
-    </message>
-    <message>
-        <source>is VM %1 on %2</source>
-        <translation>è la VM %1 su %2</translation>
-    </message>
-    <message>
-        <source>is large enough</source>
-        <translation>è abbastanza grande</translation>
-    </message>
-    <message>
-        <source>has %1</source>
-        <translation>ha %1</translation>
-    </message>
-    <message>
-        <source>runs already</source>
-        <translation>è già in esecuzione</translation>
-    </message>
-    <message>
-        <source>runs</source>
-        <translation>è in esecuzione</translation>
-    </message>
-    <message>
-        <source>is off</source>
-        <translation>è spenta</translation>
-    </message>
-    <message>
-        <source>is gone</source>
-        <translation>non c&apos;è più</translation>
-    </message>
-    <message>
-        <source>what became of VM %1; an answer was lost</source>
-        <translation>che cosa ne è della VM %1; una risposta è andata persa</translation>
-    </message>
-    <message>
-        <source>there is not exactly one template %1 on %2; plan again</source>
-        <translation>non c’è esattamente un template %1 su %2; pianifica di nuovo</translation>
-    </message>
-    <message>
-        <source>VM %1 on %2 is no template any more; plan again</source>
-        <translation>la VM %1 su %2 non è più un template; pianifica di nuovo</translation>
-    </message>
-    <message>
-        <source>the template of %1 has the disks %2; it must have one, scsi0, with Talos on it</source>
-        <translation>il template di %1 ha i dischi %2; deve averne uno, scsi0, con Talos sopra</translation>
-    </message>
-    <message>
-        <source>has no ISO in its drive</source>
-        <translation>non ha una ISO nel lettore</translation>
-    </message>
-    <message>
-        <source>starts from its disk alone</source>
-        <translation>si avvia solo dal proprio disco</translation>
-    </message>
-    <message>
-        <source>the VMID %1 has a VM that the token may not see; deploy again, and %2 gets another one</source>
-        <translation>il VMID %1 è di una VM che il token non può vedere; ripetere il deploy, e %2 ne riceverà un altro</translation>
-    </message>
-    <message>
-        <source>is gone; disks with its VMID are still there: %1. %2</source>
-        <translation>non esiste più; ci sono ancora dischi con il suo VMID: %1. %2</translation>
-    </message>
-    <message>
-        <source>is as the castle says</source>
-        <translation>è come dice il castello</translation>
-    </message>
-    <message numerus="yes">
-        <source>has %n core(s) and %1</source>
-        <translation>
-            <numerusform>ha %n core e %1</numerusform>
-            <numerusform>ha %n core e %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the machine to shut down</source>
-        <translation>in attesa che la macchina si spenga</translation>
-    </message>
-    <message>
-        <source>Proxmox&apos;s HA manager has given VM %1 up after an error and switches it neither on nor off. Have an administrator see why (Datacenter, HA) and run “ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this again</source>
-        <translation>L’HA manager di Proxmox ha abbandonato la VM %1 dopo un errore e non la accende né la spegne. Far controllare il motivo a un amministratore (Datacenter, HA) e fargli eseguire “ha-manager set vm:%1 --state disabled” su un host Proxmox; poi eseguire di nuovo questo comando</translation>
-    </message>
-    <message>
-        <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
-        <translation>L’HA manager di Proxmox lascia la VM %1 com’è, qualunque cosa gli si chieda. Controllare in Datacenter, HA che sia attivo e armato, poi eseguire di nuovo questo comando</translation>
-    </message>
-    <message>
-        <source>the secrets for %1 are not there; deploy again</source>
-        <translation>i segreti per %1 non ci sono; ripetere il deploy</translation>
-    </message>
-    <message>
-        <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
-        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla e rifare il piano</translation>
     </message>
     <message>
         <source>%1 is nothing that Proxmox VE does</source>
@@ -9165,91 +9713,6 @@ Dopo: %2</translation>
     </message>
 </context>
 <context>
-    <name>castello::YamlPath</name>
-    <message>
-        <source>“%1” is not a path; write keys with dots between them, for example groups.worker.count</source>
-        <translation>“%1” non è un percorso; scrivere le chiavi separate da punti, per esempio groups.worker.count</translation>
-    </message>
-    <message>
-        <source>There is no place “%1” in the document</source>
-        <translation>Nel documento non esiste la posizione “%1”</translation>
-    </message>
-</context>
-<context>
-    <name>castello::YamlReader</name>
-    <message>
-        <source>A key is missing here; write one before the colon</source>
-        <translation>Qui manca una chiave; scriverne una prima dei due punti</translation>
-    </message>
-    <message>
-        <source>An alias cannot be a key; write the key itself</source>
-        <translation>Un alias non può essere una chiave; scrivere la chiave stessa</translation>
-    </message>
-    <message>
-        <source>This alias stands inside the value it refers to; write the value out</source>
-        <translation>Questo alias si trova dentro il valore a cui si riferisce; scrivere il valore per esteso</translation>
-    </message>
-    <message>
-        <source>The key “%1” is not text for YAML; put it in quotes: &quot;%1&quot;</source>
-        <translation>Per YAML la chiave “%1” non è un testo; metterla tra virgolette: &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>Merging with “&lt;&lt;” is not supported; write the keys out</source>
-        <translation>L&apos;unione con “&lt;&lt;” non è supportata; scrivere le chiavi per esteso</translation>
-    </message>
-    <message>
-        <source>A list or a mapping cannot be a key; use a text</source>
-        <translation>Una lista o una mappa non può essere una chiave; usare un testo</translation>
-    </message>
-    <message numerus="yes">
-        <source>This is nested deeper than %n level(s); flatten it</source>
-        <translation>
-            <numerusform>L&apos;annidamento qui supera %n livello; appiattirlo</numerusform>
-            <numerusform>L&apos;annidamento qui supera %n livelli; appiattirlo</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The key “%1” stands here twice; remove one of them</source>
-        <translation>La chiave “%1” qui compare due volte; eliminarne una</translation>
-    </message>
-    <message>
-        <source>The aliases unfold to too many values; write fewer</source>
-        <translation>Gli alias si espandono in troppi valori; scriverne meno</translation>
-    </message>
-    <message>
-        <source>This line is indented by a tab; YAML wants spaces</source>
-        <translation>Questa riga è rientrata con una tabulazione; YAML richiede spazi</translation>
-    </message>
-    <message>
-        <source>This is not valid YAML: %1</source>
-        <translation>Questo non è YAML valido: %1</translation>
-    </message>
-    <message>
-        <source>The text is larger than 16 MiB; split it</source>
-        <translation>Il testo supera 16 MiB; dividerlo</translation>
-    </message>
-    <message>
-        <source>The YAML cannot be read: %1</source>
-        <translation>Lo YAML non si può leggere: %1</translation>
-    </message>
-    <message>
-        <source>There is nothing in the text</source>
-        <translation>Il testo è vuoto</translation>
-    </message>
-    <message>
-        <source>There is a second document in the text; remove the line “---” and what follows it</source>
-        <translation>Nel testo c&apos;è un secondo documento; eliminare la riga “---” e quanto la segue</translation>
-    </message>
-    <message>
-        <source>This bracket is never closed; its end is a “%1”</source>
-        <translation>Questa parentesi non viene mai chiusa; la sua fine è “%1”</translation>
-    </message>
-    <message>
-        <source>No value can begin with this sign</source>
-        <translation>Nessun valore può iniziare con questo segno</translation>
-    </message>
-</context>
-<context>
     <name>castello::YamlSchema</name>
     <message>
         <source>“%1” is not what its tag !!%2 says; correct one of them</source>
@@ -9263,102 +9726,6 @@ Dopo: %2</translation>
 <context>
     <name>castello::cli</name>
     <message>
-        <source>deploy a castle in the lab, from nothing, and show what came of it</source>
-        <translation>eseguire il deploy di un castello nel lab, da zero, e mostrarne il risultato</translation>
-    </message>
-    <message>
-        <source>check a castle; nothing is contacted</source>
-        <translation>controllare un castello; non viene contattato nulla</translation>
-    </message>
-    <message>
-        <source>write every file that follows from a castle</source>
-        <translation>scrivere tutti i file che derivano da un castello</translation>
-    </message>
-    <message>
-        <source>show what a deploy would do; exit code 2 when that is something</source>
-        <translation>mostrare che cosa farebbe un deploy; codice di uscita 2 se c&apos;è qualcosa da fare</translation>
-    </message>
-    <message>
-        <source>make the world as the castle says</source>
-        <translation>rendere il mondo come dice il castello</translation>
-    </message>
-    <message>
-        <source>take away every machine of the castle</source>
-        <translation>eliminare ogni macchina del castello</translation>
-    </message>
-    <message>
-        <source>show what there is</source>
-        <translation>mostrare che cosa c&apos;è</translation>
-    </message>
-    <message>
-        <source>change one value in a castle file and nothing else in it</source>
-        <translation>modificare un valore in un file di castello e nient&apos;altro</translation>
-    </message>
-    <message>
-        <source>write a castle with an identity of its own, from the sample or from another castle</source>
-        <translation>scrivere un castello con identità propria, dall&apos;esempio o da un altro castello</translation>
-    </message>
-    <message>
-        <source>make the operator&apos;s age identity, keep it in the key store and print its recipient</source>
-        <translation>creare l&apos;identità age dell&apos;operatore, conservarla nell&apos;archivio delle chiavi e stamparne il destinatario</translation>
-    </message>
-    <message>
-        <source>print the recipient of the operator&apos;s age identity</source>
-        <translation>stampare il destinatario dell&apos;identità age dell&apos;operatore</translation>
-    </message>
-    <message>
-        <source>store a secret, read from the terminal or standard input</source>
-        <translation>salvare un segreto, letto dal terminale o dallo standard input</translation>
-    </message>
-    <message>
-        <source>remove a secret from the key store</source>
-        <translation>rimuovere un segreto dall&apos;archivio delle chiavi</translation>
-    </message>
-    <message>
-        <source>show the lab and what is in it</source>
-        <translation>mostrare il lab e che cosa contiene</translation>
-    </message>
-    <message>
-        <source>end the lab; its world is gone</source>
-        <translation>terminare il lab; il suo mondo scompare</translation>
-    </message>
-    <message>
-        <source>put a VM that is not ours into the lab</source>
-        <translation>mettere nel lab una VM che non è nostra</translation>
-    </message>
-    <message>
-        <source>clone a VM in the lab by hand, with its tags and description</source>
-        <translation>clonare a mano una VM nel lab, con i suoi tag e la sua descrizione</translation>
-    </message>
-    <message>
-        <source>%1. Usage: %2</source>
-        <translation>%1. Uso: %2</translation>
-    </message>
-    <message>
-        <source>say what to do; “castello help” lists the commands</source>
-        <translation>indicare che cosa fare; “castello help” elenca i comandi</translation>
-    </message>
-    <message>
-        <source>“%1” is no command; “castello help” lists them</source>
-        <translation>“%1” non è un comando; “castello help” li elenca</translation>
-    </message>
-    <message>
-        <source>--%1 does not belong to this command</source>
-        <translation>--%1 non appartiene a questo comando</translation>
-    </message>
-    <message>
-        <source>wrong number of arguments</source>
-        <translation>numero di argomenti errato</translation>
-    </message>
-    <message>
-        <source>the only other provider is “lab”; without --provider the castle&apos;s own are used</source>
-        <translation>l&apos;unico altro provider è “lab”; senza --provider si usano quelli del castello</translation>
-    </message>
-    <message>
-        <source>--speed takes a number from 1 to 1000</source>
-        <translation>--speed richiede un numero da 1 a 1000</translation>
-    </message>
-    <message>
         <source>%1 exists; name a file that does not</source>
         <translation>%1 esiste; indicare un file che non esiste</translation>
     </message>
@@ -9369,70 +9736,6 @@ Dopo: %2</translation>
     <message>
         <source>The files of %1 lie in %2; secret ones are encrypted for its operators.</source>
         <translation>I file di %1 si trovano in %2; quelli segreti sono cifrati per i suoi operatori.</translation>
-    </message>
-    <message>
-        <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
-        <translation>%1 contiene già l&apos;identità di un operatore; “castello identity show” ne stampa il destinatario. Sostituirla farebbe perdere l&apos;accesso ai propri castelli</translation>
-    </message>
-    <message>
-        <source>Kept in %1 as “%2”. Make a copy of that entry in a safe place: whoever loses it loses the castles&apos; secrets. Recipient:</source>
-        <translation>Conservata la voce “%2”; archivio: %1. Farne una copia in un luogo sicuro: chi la perde, perde i segreti dei castelli. Destinatario:</translation>
-    </message>
-    <message>
-        <source>%1 holds no operator&apos;s identity; “castello identity new” makes one</source>
-        <translation>%1 non contiene l&apos;identità di un operatore; “castello identity new” ne crea una</translation>
-    </message>
-    <message>
-        <source>%1 (not shown):</source>
-        <translation>%1 (non mostrato):</translation>
-    </message>
-    <message>
-        <source>Kept in %1 as “%2”.</source>
-        <translation>Conservata la voce “%2”; archivio: %1.</translation>
-    </message>
-    <message>
-        <source>“%1” is not in %2 any more.</source>
-        <translation>La voce “%1” non c&apos;è più; archivio: %2.</translation>
-    </message>
-    <message>
-        <source>“%1” is no VMID; write a number</source>
-        <translation>“%1” non è un VMID; scrivere un numero</translation>
-    </message>
-    <message>
-        <source>The lab does not run; a rehearsal starts it.</source>
-        <translation>Il lab non è in esecuzione; lo avvia una prova (castello rehearse).</translation>
-    </message>
-    <message>
-        <source>The lab runs, %1 times faster than life; its Proxmox is %2</source>
-        <translation>Il lab è in esecuzione, %1 volte più veloce del reale; il suo Proxmox è %2</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>in esecuzione</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>ferma</translation>
-    </message>
-    <message>
-        <source>The lab is empty.</source>
-        <translation>Il lab è vuoto.</translation>
-    </message>
-    <message>
-        <source>The lab does not run.</source>
-        <translation>Il lab non è in esecuzione.</translation>
-    </message>
-    <message>
-        <source>The lab has ended.</source>
-        <translation>Il lab è terminato.</translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) is in the lab.</source>
-        <translation>La VM %1 (%2) è nel lab.</translation>
-    </message>
-    <message>
-        <source>VM %1 is a clone of VM %2.</source>
-        <translation>La VM %1 è un clone della VM %2.</translation>
     </message>
     <message>
         <source>Rehearsal of %1: simulated machines behind the real protocols, %2 times faster than life. Nothing leaves this computer.</source>
@@ -9467,36 +9770,12 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Preme
 </translation>
     </message>
     <message>
-        <source>%1 has errors; nothing was done</source>
-        <translation>%1 contiene errori; non è stato fatto nulla</translation>
-    </message>
-    <message>
         <source>nobody is there to ask; nothing was done. Add --yes to go ahead</source>
         <translation>non c&apos;è nessuno a cui chiedere; non è stato fatto nulla. Aggiungere --yes per procedere</translation>
     </message>
     <message>
-        <source>Everything on these machines will be lost. Type the castle&apos;s name to go ahead:</source>
-        <translation>Tutto ciò che è su queste macchine andrà perso. Scrivere il nome del castello per procedere:</translation>
-    </message>
-    <message>
-        <source>Go ahead? Type yes:</source>
-        <translation>Procedere? Scrivere yes:</translation>
-    </message>
-    <message>
         <source>nothing was done</source>
         <translation>non è stato fatto nulla</translation>
-    </message>
-    <message>
-        <source>Stopped: %1 steps done, %2 remain. Run the same command again to go on.</source>
-        <translation>Interrotto: %1 passi eseguiti, %2 rimasti. Eseguire di nuovo lo stesso comando per proseguire.</translation>
-    </message>
-    <message>
-        <source>Not finished: %1 steps done, %2 remain. Mend the cause and run the same command again to go on.</source>
-        <translation>Non completato: %1 passi eseguiti, %2 rimasti. Rimuovere la causa ed eseguire di nuovo lo stesso comando per proseguire.</translation>
-    </message>
-    <message>
-        <source>left over: %1</source>
-        <translation>rimasto: %1</translation>
     </message>
     <message>
         <source>nothing was typed; nothing was stored</source>
@@ -9515,488 +9794,12 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Preme
         <translation>le due passphrase sono diverse; non è stato salvato nulla</translation>
     </message>
     <message>
-        <source>Nothing to destroy.</source>
-        <translation>Nulla da distruggere.</translation>
-    </message>
-    <message>
-        <source>note: %1</source>
-        <translation>nota: %1</translation>
-    </message>
-    <message>
-        <source>not created</source>
-        <translation>non creata</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>nessuna risposta</translation>
-    </message>
-    <message>
-        <source>waits for its config</source>
-        <translation>attende configurazione</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>Ready</translation>
-    </message>
-    <message>
-        <source>not Ready</source>
-        <translation>non Ready</translation>
-    </message>
-    <message>
-        <source>joining</source>
-        <translation>in ingresso</translation>
-    </message>
-    <message>
-        <source>etcd</source>
-        <translation>etcd</translation>
-    </message>
-    <message>
-        <source>the castle does not ask for it</source>
-        <translation>il castello non la richiede</translation>
-    </message>
-    <message>
-        <source>%1 on %2: %3 of %4 machines Ready</source>
-        <translation>%1 su %2: %3 macchine su %4 Ready</translation>
-    </message>
-    <message>
-        <source>the lab (simulated)</source>
-        <translation>lab (simulato)</translation>
-    </message>
-    <message>
-        <source>  not touched: VM %1 (%2) on %3: %4</source>
-        <translation>  non toccata: VM %1 (%2) su %3: %4</translation>
-    </message>
-    <message>
-        <source>%1 (was %2)</source>
-        <translation>%1 (era %2)</translation>
-    </message>
-    <message>
         <source>that would make %1 wrong; nothing was written</source>
         <translation>così %1 diventerebbe errato; non è stato scritto nulla</translation>
     </message>
     <message>
-        <source>say what to do with “%1”:
-%2</source>
-        <translation>indicare che cosa fare con “%1”:
-%2</translation>
-    </message>
-    <message>
-        <source>simulated machines instead of the castle&apos;s own</source>
-        <translation>macchine simulate invece di quelle proprie del castello</translation>
-    </message>
-    <message>
-        <source>how much faster than life the lab is: 1 to 1000</source>
-        <translation>quanto il lab è più veloce del reale: da 1 a 1000</translation>
-    </message>
-    <message>
-        <source>where secrets are: keychain, environment or file:PATH</source>
-        <translation>dove sono i segreti: keychain, environment o file:PATH</translation>
-    </message>
-    <message>
-        <source>do not ask</source>
-        <translation>non chiedere conferma</translation>
-    </message>
-    <message>
-        <source>plan the destruction</source>
-        <translation>pianificare la distruzione</translation>
-    </message>
-    <message>
-        <source>print for programs</source>
-        <translation>stampare in formato per programmi</translation>
-    </message>
-    <message>
-        <source>Castello %1: Talos Linux clusters on Proxmox VE, from one file and back.
-
-Usage: castello [FILE] opens the window, castello COMMAND works without one:
-
-</source>
-        <translation>Castello %1: cluster Talos Linux su Proxmox VE, da un solo file e ritorno.
-
-Uso: castello [FILE] apre la finestra, castello COMANDO funziona senza:
-
-</translation>
-    </message>
-    <message>
-        <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
-        <translation>“%1” è un file, ma non ha il nome di un castello; i castelli finiscono in .castle.yaml</translation>
-    </message>
-    <message>
-        <source>list the Talos images that lie on the castle&apos;s storages</source>
-        <translation>elenca le immagini di Talos che si trovano sugli storage del castello</translation>
-    </message>
-    <message>
-        <source>delete those that this castle does not use</source>
-        <translation>elimina quelle che questo castello non usa</translation>
-    </message>
-    <message>
-        <source>in use by this castle</source>
-        <translation>in uso in questo castello</translation>
-    </message>
-    <message>
-        <source>Delete them? Type yes:</source>
-        <translation>Eliminarle? Scrivere yes:</translation>
-    </message>
-    <message>
-        <source>No Talos image lies on the castle&apos;s storages; a deploy fetches what it needs.</source>
-        <translation>Nessuna immagine di Talos si trova sugli storage del castello; un deploy scarica quel che serve.</translation>
-    </message>
-    <message>
-        <source>Nothing to delete: no Talos image lies there that this castle does not use.</source>
-        <translation>Niente da eliminare: non c&apos;è nessuna immagine di Talos che questo castello non usi.</translation>
-    </message>
-    <message>
-        <source>Other castles that use one of these fetch it again when they need it.</source>
-        <translation>Altri castelli che ne usano una la scaricano di nuovo quando serve.</translation>
-    </message>
-    <message>
-        <source>deleted: %1</source>
-        <translation>eliminata: %1</translation>
-    </message>
-    <message>
-        <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
-        <translation>guarda i server Proxmox del castello: certificato, token, diritti, archivi</translation>
-    </message>
-    <message>
-        <source>print what an administrator runs there to make a token with just the rights needed</source>
-        <translation>stampa ciò che un amministratore esegue lì per creare un token con i soli diritti necessari</translation>
-    </message>
-    <message>
-        <source>  certificate %1
-  signed by %2, valid until %3</source>
-        <translation>  certificato %1
-  firmato da %2, valido fino al %3</translation>
-    </message>
-    <message>
-        <source>  made out for other names: %1</source>
-        <translation>  intestato ad altri nomi: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>  Proxmox VE %1, %n host(s), as %2</source>
-        <translation>
-            <numerusform>  Proxmox VE %1, %n host, come %2</numerusform>
-            <numerusform>  Proxmox VE %1, %n host, come %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A deploy has what it needs there.</source>
-        <translation>Lì un deploy ha quello che gli serve.</translation>
-    </message>
-    <message>
-        <source># for %1, as root on one of its hosts; the token&apos;s secret is printed once:</source>
-        <translation># per %1, come root su uno dei suoi host; il segreto del token viene stampato una volta sola:</translation>
-    </message>
-    <message>
         <source>%1 asks for the second factor of %2: six digits, or a recovery key (not shown):</source>
         <translation>%1 chiede il secondo fattore di %2: sei cifre, o una chiave di recupero (non mostrata):</translation>
-    </message>
-    <message>
-        <source>“%1” is a castle, and there is no display to show it on; say what to do with it, for example “castello validate %1”</source>
-        <translation>“%1” è un castello, e non c&apos;è uno schermo su cui mostrarlo; dire che cosa farne, per esempio “castello validate %1”</translation>
-    </message>
-    <message>
-        <source>empty the lab; from now on it plays that release of Proxmox VE</source>
-        <translation>svuota il laboratorio; da ora in poi simula quella versione di Proxmox VE</translation>
-    </message>
-    <message>
-        <source>make a VM that lost its marks, or was made by hand, a machine of the castle</source>
-        <translation>rende macchina del castello una VM che ha perso i suoi segni o è stata creata a mano</translation>
-    </message>
-    <message>
-        <source>let castles send a provider&apos;s credentials to one more server</source>
-        <translation>consente ai castelli di inviare le credenziali di un provider a un altro server</translation>
-    </message>
-    <message>
-        <source>VM %1 (%2) on %3: %4 cores, %5, disks %6</source>
-        <translation>VM %1 (%2) su %3: %4 core, %5, dischi %6</translation>
-    </message>
-    <message>
-        <source>Its notes, which stay:</source>
-        <translation>Le sue note, che restano:</translation>
-    </message>
-    <message>
-        <source>It becomes %1. Its disks stay as they are; what changes:</source>
-        <translation>Diventa %1. I suoi dischi restano come sono; che cosa cambia:</translation>
-    </message>
-    <message>
-        <source>  its SMBIOS UUID, its tags, a last line in its notes: whose it is</source>
-        <translation>  il suo UUID SMBIOS, i suoi tag, un&apos;ultima riga nelle note: di chi è</translation>
-    </message>
-    <message>
-        <source>“%1” is no VMID; Proxmox shows it before the VM&apos;s name</source>
-        <translation>“%1” non è un VMID; Proxmox lo mostra prima del nome della VM</translation>
-    </message>
-    <message>
-        <source>Adopt it? Type yes:</source>
-        <translation>Adottarla? Scrivere yes:</translation>
-    </message>
-    <message>
-        <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
-        <translation>La VM %1 ora è %2; “castello plan” mostra che cosa resta da farle.</translation>
-    </message>
-    <message>
-        <source>As before it is for %1 only.</source>
-        <translation>Come prima, è solo per %1.</translation>
-    </message>
-    <message>
-        <source>Castles may send “%1” to %2 now.</source>
-        <translation>Ora i castelli possono inviare “%1” a %2.</translation>
-    </message>
-    <message>
-        <source>warning: %1: %2</source>
-        <translation>avviso: %1: %2</translation>
-    </message>
-    <message>
-        <source>where to write: a folder, or the file of a plan</source>
-        <translation>dove scrivere: una cartella, o il file di un piano</translation>
-    </message>
-    <message>
-        <source>do what this plan says, and nothing else, without asking</source>
-        <translation>fare ciò che dice questo piano, e nient’altro, senza chiedere</translation>
-    </message>
-    <message>
-        <source>the plan cannot be written to %1 (%2); choose another place</source>
-        <translation>il piano non può essere scritto in %1 (%2); scegliere un altro posto</translation>
-    </message>
-    <message>
-        <source>the castle or the world is not as it was when the plan was made, and more would have to be done; nothing was done. Look at what is planned now, and make the plan again</source>
-        <translation>il castello o il mondo non è più com’era quando il piano è stato fatto e ci sarebbe altro da fare; non è stato fatto nulla. Guardare il piano attuale e rifare il piano</translation>
-    </message>
-    <message>
-        <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
-        <translation>il piano %1 non è leggibile (%2); lo crea “castello plan FILE --out %1”</translation>
-    </message>
-    <message>
-        <source>print what kubectl needs to reach the cluster, as its administrator: a secret</source>
-        <translation>stampa ciò che serve a kubectl per raggiungere il cluster come amministratore: un segreto</translation>
-    </message>
-    <message>
-        <source>Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
-        <translation>Fatto: %1 macchine sono come dice il castello. “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
-    </message>
-    <message>
-        <source>machine config: other values of %1</source>
-        <translation>configurazione della macchina: altri valori di %1</translation>
-    </message>
-    <message>
-        <source>the plan %1 was made for another castle file, for this one before it was changed, or for another place (the lab, or your providers); nothing was done. Make the plan again</source>
-        <translation>il piano %1 è stato fatto per un altro file di castello, per questo prima che venisse modificato o per un altro posto (il laboratorio o i provider); non è stato fatto nulla. Rifare il piano</translation>
-    </message>
-    <message>
-        <source>    most likely: %1 %2</source>
-        <comment>cause, remedy</comment>
-        <translation>    molto probabilmente: %1 %2</translation>
-    </message>
-    <message>
-        <source>cut a host&apos;s power, for two minutes or so many seconds of the lab&apos;s time; 0 is for good</source>
-        <translation>toglie la corrente a un host, per due minuti o per tanti secondi del tempo del lab; 0 è per sempre</translation>
-    </message>
-    <message>
-        <source>“%1” is no number of seconds; write one, or 0 for good</source>
-        <translation>“%1” non è un numero di secondi; scriverne uno, o 0 per sempre</translation>
-    </message>
-    <message>
-        <source>%1 is off, and stays so.</source>
-        <translation>%1 è spento, e resta così.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 is off; it comes back in %n second(s).</source>
-        <translation>
-            <numerusform>%1 è spento; torna tra %n secondo.</numerusform>
-            <numerusform>%1 è spento; torna tra %n secondi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>only when its lifetime is over; else do nothing</source>
-        <translation>solo quando la sua durata di vita è finita; altrimenti non fare nulla</translation>
-    </message>
-    <message>
-        <source>%1 has no lifetime; write one, for example metadata.lifetime: 12h</source>
-        <translation>%1 non ha una durata di vita; scriverne una, ad esempio metadata.lifetime: 12h</translation>
-    </message>
-    <message>
-        <source>%1 is not there: there is nothing to destroy</source>
-        <translation>%1 non c&apos;è: non c&apos;è nulla da distruggere</translation>
-    </message>
-    <message>
-        <source>%1 is to live until %2: nothing was done</source>
-        <translation>%1 deve vivere fino al %2: non è stato fatto nulla</translation>
-    </message>
-    <message>
-        <source>  is to live until %1</source>
-        <translation>  deve vivere fino al %1</translation>
-    </message>
-    <message>
-        <source>the machines of %1 do not tell since when they are there; destroy it without --expired</source>
-        <translation>le macchine di %1 non dicono da quando ci sono; distruggerlo senza --expired</translation>
-    </message>
-    <message>
-        <source>--role takes one of %1</source>
-        <translation>--role accetta uno di %1</translation>
-    </message>
-    <message>
-        <source>--hours takes a number from 1 to 87600</source>
-        <translation>--hours accetta un numero da 1 a 87600</translation>
-    </message>
-    <message>
-        <source>what its owner may do: os:admin, os:operator, os:reader, os:etcd:backup</source>
-        <translation>che cosa può fare chi lo ha: os:admin, os:operator, os:reader, os:etcd:backup</translation>
-    </message>
-    <message>
-        <source>how long it is valid; a year if not said</source>
-        <translation>per quanto tempo vale; un anno se non è detto</translation>
-    </message>
-    <message>
-        <source>print what talosctl needs to reach the machines: a secret</source>
-        <translation>stampa ciò che serve a talosctl per raggiungere le macchine: un segreto</translation>
-    </message>
-    <message>
-        <source>make a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
-        <translation>crea un castello da configurazioni Talos, un talconfig.yaml o file Terraform</translation>
-    </message>
-    <message>
-        <source>take over the secrets of a cluster that lives: a secrets.yaml of talosctl, or a control plane&apos;s config</source>
-        <translation>prendi i segreti di un cluster che vive: un secrets.yaml di talosctl, o la configurazione di un control plane</translation>
-    </message>
-    <message>
-        <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
-        <translation>stampa in chiaro i segreti Talos del castello, come li legge talosctl</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <comment>severity of a rule</comment>
-        <translation>errore</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <comment>severity of a rule</comment>
-        <translation>avviso</translation>
-    </message>
-    <message>
-        <source>
-“castello help COMMAND” tells its options, “castello help rules” what a castle is checked for.
-Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
-</source>
-        <translation>
-“castello help COMANDO” ne dice le opzioni, “castello help rules” che cosa si controlla in un castello.
-Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
-</translation>
-    </message>
-    <message>
-        <source>what was read makes no castle; please report it</source>
-        <translation>ciò che è stato letto non forma un castello; segnalalo, per favore</translation>
-    </message>
-    <message>
-        <source>%1 exists; name another file with --out</source>
-        <translation>%1 esiste; indica un altro file con --out</translation>
-    </message>
-    <message numerus="yes">
-        <source>Wrote %1 with %n machine(s).</source>
-        <translation>
-            <numerusform>Scritto %1 con %n macchina.</numerusform>
-            <numerusform>Scritto %1 con %n macchine.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Everything that was read is in it.</source>
-        <translation>Contiene tutto ciò che è stato letto.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n thing(s) did not come along; they are listed above.</source>
-        <translation>
-            <numerusform>%n cosa non è stata portata; è elencata sopra.</numerusform>
-            <numerusform>%n cose non sono state portate; sono elencate sopra.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read; name a secrets.yaml of talosctl</source>
-        <translation>“%1” non si può leggere; indica un secrets.yaml di talosctl</translation>
-    </message>
-    <message>
-        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1. Delete %2, or keep it where nobody else reads it.</source>
-        <translation>Ora il castello ha i segreti del cluster, cifrati, in %1. Elimina %2, oppure tienilo dove nessun altro lo legge.</translation>
-    </message>
-    <message>
-        <source>there are no secrets at %1; the first deploy makes them</source>
-        <translation>non ci sono segreti in %1; li crea la prima creazione</translation>
-    </message>
-    <message>
-        <source>make the age identity that the cluster gets, which opens encrypted workloads and nothing else, and print its recipient</source>
-        <translation>crea l’identità age data al cluster, che apre i workload cifrati e nient’altro, e mostra il suo destinatario</translation>
-    </message>
-    <message>
-        <source>print the key with which the cluster reads the workloads repository, to be registered there</source>
-        <translation>mostra la chiave con cui il cluster legge il repository dei workload, da registrare lì</translation>
-    </message>
-    <message>
-        <source>%1 has no workloads repository; set versions.flux and gitops.workloads.remote</source>
-        <translation>%1 non ha un repository dei workload; imposta versions.flux e gitops.workloads.remote</translation>
-    </message>
-    <message>
-        <source>%1 is read without a key.</source>
-        <translation>%1 si legge senza chiave.</translation>
-    </message>
-    <message>
-        <source>Register this key at %1, to read only; the cluster has its other half:</source>
-        <translation>Registra questa chiave su %1, in sola lettura; il cluster ha l’altra metà:</translation>
-    </message>
-    <message>
-        <source>Set secrets.cluster of the castle to this recipient; then the cluster opens what is encrypted for it, and nothing else:</source>
-        <translation>Imposta secrets.cluster del castello su questo destinatario; così il cluster apre quello che è cifrato per lui, e nient’altro:</translation>
-    </message>
-    <message numerus="yes">
-        <source>  Git: %n file(s) of the workloads repository</source>
-        <translation>
-            <numerusform>  Git: %n file del repository dei workload</numerusform>
-            <numerusform>  Git: %n file del repository dei workload</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>        and %n more</source>
-        <translation>
-            <numerusform>        e %n altro</numerusform>
-            <numerusform>        e altri %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Flux: %1</source>
-        <translation>Flux: %1</translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <comment>a part that Flux brings about</comment>
-        <translation>pronto</translation>
-    </message>
-    <message>
-        <source>  Flux brings about: %1</source>
-        <translation>  Flux realizza: %1</translation>
-    </message>
-    <message>
-        <source>have Flux look at Git now, and wait until everything, or one part such as longhorn, is as it stands there</source>
-        <translation>fa guardare Git a Flux ora, e attende che tutto, o una parte come longhorn, sia come sta lì</translation>
-    </message>
-    <message>
-        <source>have Flux leave everything, or one part, as it is</source>
-        <translation>fa lasciare a Flux tutto, o una parte, com&apos;è</translation>
-    </message>
-    <message>
-        <source>have Flux go on with what was suspended</source>
-        <translation>fa proseguire Flux con ciò che era sospeso</translation>
-    </message>
-    <message>
-        <source>Waiting for %1</source>
-        <translation>In attesa di %1</translation>
-    </message>
-    <message>
-        <source>Register this key at %1, to read and to write; the cluster has its other half:</source>
-        <translation>Registra questa chiave presso %1, in lettura e scrittura; il cluster ha l&apos;altra metà:</translation>
-    </message>
-    <message>
-        <source>show how the cluster differs from the workloads repository, and change nothing; the exit code is 2 when it does</source>
-        <translation>mostra in che cosa il cluster è diverso dal repository dei carichi, senza cambiare nulla; il codice d&apos;uscita è 2 se lo è</translation>
-    </message>
-    <message>
-        <source>as in Git</source>
-        <translation>come in Git</translation>
     </message>
     <message>
         <source>Left alone, because a person or another castle wrote or changed them: %1. Generate into another folder, or delete them to get them anew.</source>
@@ -10005,109 +9808,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>No longer part of the castle; delete them if you do not need them: %1.</source>
         <translation>Non fanno più parte del castello; cancellali se non ti servono: %1.</translation>
-    </message>
-    <message>
-        <source>what to start from: another castle than the sample, or a snapshot of etcd</source>
-        <translation>da che cosa partire: un castello diverso dall’esempio, o uno snapshot di etcd</translation>
-    </message>
-    <message>
-        <source>keep what etcd holds beside the castle, encrypted for its operators</source>
-        <translation>salva ciò che etcd contiene accanto al castello, cifrato per i suoi operatori</translation>
-    </message>
-    <message>
-        <source>give a cluster its etcd back that lost more than half of its control planes</source>
-        <translation>restituisce etcd a un cluster che ha perso più della metà dei control plane</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n minute(s)</source>
-        <translation>
-            <numerusform>%n minuto</numerusform>
-            <numerusform>%n minuti</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hour(s)</source>
-        <translation>
-            <numerusform>%n ora</numerusform>
-            <numerusform>%n ore</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n day(s)</source>
-        <translation>
-            <numerusform>%n giorno</numerusform>
-            <numerusform>%n giorni</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>etcd has lost its majority for good. It is recovered from the data of %1, the newest there is; they are kept beside the castle first.</source>
-        <translation>etcd ha perso la maggioranza per sempre. Si recupera dai dati di %1, i più recenti che ci siano; prima vengono salvati accanto al castello.</translation>
-    </message>
-    <message>
-        <source>etcd has lost its majority for good. It is recovered from %1.</source>
-        <translation>etcd ha perso la maggioranza per sempre. Si recupera da %1.</translation>
-    </message>
-    <message>
-        <source>Lost is everything that was done in the cluster since %1, %2 ago.</source>
-        <comment>time, age</comment>
-        <translation>Si perde tutto ciò che è stato fatto nel cluster dal %1, %2 fa.</translation>
-    </message>
-    <message>
-        <source>Lost is everything that was done in the cluster since that file was made.</source>
-        <translation>Si perde tutto ciò che è stato fatto nel cluster da quando quel file è stato creato.</translation>
-    </message>
-    <message>
-        <source>%1 is wiped but for its config and its data disks, and starts anew.</source>
-        <translation>%1 viene cancellata, tranne la configurazione e i dischi dati, e si riavvia.</translation>
-    </message>
-    <message>
-        <source>Waiting for the snapshot of %1</source>
-        <translation>In attesa dello snapshot di %1</translation>
-    </message>
-    <message>
-        <source>What etcd holds is kept in %1 (%2).</source>
-        <comment>file, size</comment>
-        <translation>Ciò che etcd contiene è salvato in %1 (%2).</translation>
-    </message>
-    <message>
-        <source>An operator opens it by hand: age -d -i IDENTITY-FILE %1 &gt; etcd.db</source>
-        <translation>Un operatore lo apre a mano: age -d -i FILE-IDENTITÀ %1 &gt; etcd.db</translation>
-    </message>
-    <message>
-        <source>Deleted, since there are newer ones: %1</source>
-        <translation>Eliminati, perché ce ne sono di più recenti: %1</translation>
-    </message>
-    <message>
-        <source>Type the castle&apos;s name to go ahead:</source>
-        <translation>Scrivere il nome del castello per procedere:</translation>
-    </message>
-    <message>
-        <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
-        <translation>etcd è tornato. “castello deploy” crea i control plane che mancano e attende che tutto sia a posto.</translation>
-    </message>
-    <message>
-        <source>“%1” names no token; write USER@REALM!NAME, like %2</source>
-        <translation>“%1” non indica un token; scrivere UTENTE@REALM!NOME, come %2</translation>
-    </message>
-    <message>
-        <source>%1 runs pods: copies of volumes that Longhorn has on its system disk are lost. Where a volume has no other, so is the volume.</source>
-        <translation>%1 esegue pod: le copie dei volumi che Longhorn ha sul suo disco di sistema sono perse. Se un volume non ne ha altre, è perso anche il volume.</translation>
-    </message>
-    <message>
-        <source>Volumes on other disks keep their data; Longhorn forgets replicas that are newer.</source>
-        <translation>I volumi su altri dischi conservano i dati; Longhorn dimentica le repliche più recenti.</translation>
-    </message>
-    <message>
-        <source>If %1 can come back, stop here and start them: then nothing is lost.</source>
-        <translation>Se %1 possono tornare, fermarsi qui e avviarli: allora non si perde nulla.</translation>
-    </message>
-    <message>
-        <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
-        <translation>%1 non risponde e può avere vecchi dati di etcd: non deve tornare con quelli. Avviare il suo host senza rete, e distruggere lì la sua VM.</translation>
-    </message>
-    <message>
-        <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
-        <translation>Fatto: di %1 non resta nessuna VM, nessun disco né altra risorsa. Le immagini restano per la prossima volta.</translation>
     </message>
 </context>
 </TS>

@@ -4,9 +4,9 @@
 
 #include "app/cli/commandhelp.h"
 #include "app/startup.h"
+#include "model/base/text.h"
 
 #include <QCommandLineParser>
-#include <QCoreApplication>
 #include <QFileInfo>
 
 namespace castello::cli {
@@ -14,11 +14,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 void defineOptions(QCommandLineParser &parser)
 {

@@ -7,22 +7,12 @@
 #include "backends/engine/observer.h"
 #include "backends/opening/lab/rehearsal.h"
 #include "backends/opening/opensite.h"
+#include "model/base/text.h"
 #include "model/validate/obstacles.h"
-
-#include <QCoreApplication>
 
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
-
-} // namespace
 
 Result<OpenedCastle> openCastle(const QString &path, const Console &console, Plan::Purpose purpose)
 {

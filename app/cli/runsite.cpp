@@ -6,10 +6,10 @@
 #include "app/cli/showplan.h"
 #include "backends/engine/site.h"
 #include "backends/engine/verify.h"
+#include "model/base/text.h"
 #include "model/plan/diagnosis.h"
 #include "model/plan/planjson.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 
 namespace castello::cli {
@@ -17,11 +17,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 /// Whether the person wants it. Destroying asks for the castle's name, deploying for a yes.
 Result<void> askConsent(

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/savedplan.h"
 
+#include "model/base/text.h"
 #include "model/plan/planjson.h"
 
-#include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QFile>
 #include <QJsonDocument>
@@ -16,11 +16,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 /// What a plan is only good for.
 QJsonObject purposeOf(const CastleDocument &document, const Arguments &arguments)

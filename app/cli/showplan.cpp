@@ -2,20 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/showplan.h"
 
+#include "model/base/text.h"
 #include "model/plan/planjson.h"
-
-#include <QCoreApplication>
 
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 QString mark(Action action)
 {

@@ -5,9 +5,9 @@
 #include "backends/engine/castleage.h"
 #include "backends/engine/lease.h"
 #include "backends/engine/site.h"
+#include "model/base/text.h"
 #include "model/plan/planjson.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QLocale>
 
@@ -18,11 +18,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 /// One machine as it is told.
 struct Row

@@ -3,11 +3,11 @@
 #include "app/providers/providerpage.h"
 
 #include "app/providers/providerui.h"
+#include "model/base/text.h"
 #include "model/castle/machine.h"
 #include "model/edit/itempath.h"
 #include "model/providers/providerkind.h"
 
-#include <QCoreApplication>
 #include <QDesktopServices>
 #include <QMessageBox>
 
@@ -18,11 +18,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::ProviderPage)
-};
 
 std::optional<ProviderUi> uiAt(const Castle &castle, const HostRef &host)
 {

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/deployedsnapshot.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -16,11 +17,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kVersion = 1;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::DeployedSnapshot)
-};
 
 QString snapshotFile(const QString &folder)
 {

@@ -12,10 +12,9 @@
 #include "backends/lab/client/labprocess.h"
 #include "backends/opening/lab/rehearsal.h"
 #include "backends/opening/opensite.h"
+#include "model/base/text.h"
 #include "model/plan/providerplanner.h"
 #include "model/providers/providerkind.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
@@ -26,11 +25,6 @@ constexpr auto kLabReset = std::chrono::seconds(10);
 constexpr auto kLabAnswer = std::chrono::seconds(2); ///< a lab that lives answers at once
 /// Then also what the providers' lists do not tell is read anew, a description for example.
 constexpr auto kReadAnew = std::chrono::minutes(10);
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EngineJobs)
-};
 
 enum class Pace { AsItIs, AsAsked };
 

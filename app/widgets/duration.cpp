@@ -2,22 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/duration.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
 
 using namespace std::chrono;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Duration)
-};
-
-} // namespace
 
 QString durationText(milliseconds duration)
 {

@@ -15,7 +15,7 @@ using namespace std::chrono;
 
 namespace {
 
-constexpr auto kMessage = "lifetime"_L1;
+constexpr auto kLifetimeMessage = "lifetime"_L1;
 constexpr auto kWarning = minutes(30); ///< before the end
 constexpr auto kLongestTimer = hours(24); ///< timers cannot wait for weeks
 
@@ -42,7 +42,7 @@ void LifetimeNotice::follow()
     m_next.stop();
     if (!end) {
         m_told = {};
-        m_messages->dismiss(kMessage);
+        m_messages->dismiss(kLifetimeMessage);
         return;
     }
     const milliseconds left = *end - QDateTime::currentDateTimeUtc();
@@ -51,7 +51,7 @@ void LifetimeNotice::follow()
         tell(*end);
     } else {
         m_told = {};
-        m_messages->dismiss(kMessage);
+        m_messages->dismiss(kLifetimeMessage);
     }
     if (left > milliseconds(0)) {
         const milliseconds next = left > warning ? left - warning : left;
@@ -75,7 +75,7 @@ void LifetimeNotice::tell(const QDateTime &end)
     if (const double speed = m_workspace->live.world()->speed; speed > 1) {
         text += u' ' + tr("Time goes %1 times faster in the lab.").arg(speed);
     }
-    m_messages->post({kMessage,
+    m_messages->post({kLifetimeMessage,
         Message::Kind::Warning,
         text,
         {{u"destroyExpired"_s,

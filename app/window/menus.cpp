@@ -8,8 +8,8 @@
 #include "app/window/commands/filecommands.h"
 #include "app/window/commands/panelcommands.h"
 #include "app/window/commands/themecommands.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 #include <QMenu>
 #include <QMenuBar>
@@ -21,11 +21,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Menus)
-};
 
 const QString kSeparator;
 

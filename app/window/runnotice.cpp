@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr auto kMessage = "runOutcome"_L1;
+constexpr auto kRunMessage = "runOutcome"_L1;
 
 Message::Kind kindOf(RunReport::Kind kind)
 {
@@ -41,16 +41,16 @@ RunNotice::RunNotice(RunController *run, MessageArea *messages, QWidget *window)
     connect(run, &RunController::runEnded, this, &RunNotice::tell);
     connect(run, &RunController::failed, this, &RunNotice::tellFailure);
     connect(run, &RunController::labReset, this, [this] {
-        m_messages->post({kMessage,
+        m_messages->post({kRunMessage,
             Message::Kind::Success,
             tr("The lab is empty. Deploy begins a new rehearsal."),
             {}});
     });
     connect(run, &RunController::activityChanged, this, [this, run] {
         if (run->activity() == RunController::Activity::Planning) {
-            m_messages->dismiss(kMessage); // what was wrong may be mended
+            m_messages->dismiss(kRunMessage); // what was wrong may be mended
         } else if (run->activity() == RunController::Activity::Running) {
-            m_messages->dismiss(kMessage);
+            m_messages->dismiss(kRunMessage);
             m_messages->dismiss(u"sampleBanner"_s);
             m_messages->dismiss(u"unfinishedRun"_s);
         }
@@ -73,7 +73,7 @@ void RunNotice::tell(const RunReport &report)
         actions.prepend({u"resumeNow"_s, again, [this] { Q_EMIT commandWanted(u"run.resume"_s); }});
     }
     m_isOld = kindOf(report.kind) == Message::Kind::Success;
-    m_messages->post({kMessage, kindOf(report.kind), text, actions});
+    m_messages->post({kRunMessage, kindOf(report.kind), text, actions});
     notify(text, kindOf(report.kind));
 }
 
@@ -90,7 +90,7 @@ QString RunNotice::headline(const RunReport &report)
 void RunNotice::forget()
 {
     if (std::exchange(m_isOld, false)) {
-        m_messages->dismiss(kMessage);
+        m_messages->dismiss(kRunMessage);
     }
 }
 
@@ -98,7 +98,7 @@ void RunNotice::tellFailure(const Error &error)
 {
     m_isOld = error.code == ErrorCode::InvalidInput; // once the castle is another one
     if (error.code == ErrorCode::Occupied && m_run->place() == Place::Lab) {
-        m_messages->post({kMessage,
+        m_messages->post({kRunMessage,
             Message::Kind::Error,
             tr("The lab still holds another rehearsal: %1").arg(error.toString()),
             {{u"resetTheLab"_s,
@@ -107,7 +107,7 @@ void RunNotice::tellFailure(const Error &error)
                 MessageAction::Then::Stay}}});
         return;
     }
-    m_messages->post({kMessage, Message::Kind::Error, error.toString(), remediesFor(error)});
+    m_messages->post({kRunMessage, Message::Kind::Error, error.toString(), remediesFor(error)});
 }
 
 // Who cannot reach the provider, or is not let in, looks at the connection first.

@@ -4,12 +4,11 @@
 
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
+#include "model/base/text.h"
 #include "model/plan/drift.h"
 #include "model/plan/ownership.h"
 #include "model/plan/providerplanner.h"
 #include "model/providers/providerkind.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -18,11 +17,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Adoption)
-};
 
 bool isDisk(const AttributeChange &change)
 {

@@ -14,10 +14,9 @@
 #include "backends/engine/site.h"
 #include "backends/engine/stepdurations.h"
 #include "backends/run/planrunner.h"
+#include "model/base/text.h"
 #include "model/plan/ownership.h"
 #include "model/plan/planner.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -26,11 +25,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Engine)
-};
 
 bool hasConfiguredMachines(const Cluster &cluster)
 {

@@ -5,9 +5,9 @@
 #include "backends/async/deadline.h"
 #include "backends/engine/site.h"
 #include "backends/engine/verdict.h"
+#include "model/base/text.h"
 #include "model/plan/plantime.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 #include <QSysInfo>
 
@@ -19,11 +19,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Engine)
-};
 
 constexpr auto kShortest = minutes(30);
 constexpr int kPatience = 3; ///< times the expected length of the run

@@ -3,19 +3,13 @@
 #include "backends/engine/verify.h"
 
 #include "backends/engine/site.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Engine)
-};
 
 QString objectionTo(const Verification &found, Plan::Purpose purpose)
 {

@@ -3,19 +3,13 @@
 #include "backends/git/giterror_p.h"
 #include "backends/git/gitlogin_p.h"
 #include "backends/git/gitobjects_p.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello::git {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Git)
-};
 
 /// Servers tell a repository that is not there, or that one may not see, in words only.
 bool isMissing(int code, const QString &words)

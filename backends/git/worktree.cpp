@@ -5,8 +5,8 @@
 #include "backends/async/pool.h"
 #include "backends/git/gitobjects_p.h"
 #include "backends/git/gitwire_p.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QRegularExpression>
@@ -20,11 +20,6 @@ using namespace git;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Git)
-};
 
 std::unexpected<Error> folderFailure(const QString &folder)
 {

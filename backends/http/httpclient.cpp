@@ -4,8 +4,8 @@
 
 #include "backends/async/deadline.h"
 #include "backends/http/httpexchange_p.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QCoroTimer>
 
 #include <algorithm>
@@ -13,11 +13,6 @@
 namespace castello {
 
 namespace {
-
-struct Http
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Http)
-};
 
 // What would end a line of the request and begin one of somebody else's.
 bool hasControlCharacter(QByteArrayView bytes)
@@ -38,7 +33,7 @@ Result<void> checkRequest(const HttpRequest &request)
     }
     if (isBad) {
         return failure(ErrorCode::InvalidInput,
-            Http::tr("A line break or control character stands in a request or its credentials; "
+            Text::tr("A line break or control character stands in a request or its credentials; "
                      "enter them again without it."));
     }
     return {};
@@ -99,7 +94,7 @@ Result<SocketAddress> httpsEndpoint(const QUrl &url, quint16 defaultPort)
     const bool isPlain = url.userInfo().isEmpty() && !url.host().isEmpty();
     if (!url.isValid() || url.scheme() != QStringLiteral("https") || !isPlain) {
         return failure(ErrorCode::InvalidInput,
-            Http::tr("“%1” is no address that can be used; write it as https://HOST or "
+            Text::tr("“%1” is no address that can be used; write it as https://HOST or "
                      "https://HOST:PORT.")
                 .arg(url.toDisplayString(QUrl::RemoveUserInfo)));
     }

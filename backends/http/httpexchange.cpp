@@ -1,19 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/httpexchange_p.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
 
 namespace {
-
-struct Http
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Http)
-};
 
 constexpr qint64 kChunk = 64 * 1024;
 constexpr qint64 kAhead = 4 * kChunk; ///< of a file, on its way to the socket
@@ -51,7 +45,7 @@ Result<void> HttpExchange::openFiles()
         m_upload.setFileName(m_request.upload->path);
         if (!m_upload.open(QIODevice::ReadOnly)) {
             return failure(ErrorCode::InvalidInput,
-                Http::tr("%1 cannot be read.").arg(m_upload.fileName()),
+                Text::tr("%1 cannot be read.").arg(m_upload.fileName()),
                 m_upload.errorString());
         }
         m_uploadSize = m_upload.size();
@@ -60,7 +54,7 @@ Result<void> HttpExchange::openFiles()
         m_download.setFileName(m_request.download->path);
         if (!m_download.open(QIODevice::WriteOnly)) {
             return failure(ErrorCode::InvalidInput,
-                Http::tr("%1 cannot be written.").arg(m_download.fileName()),
+                Text::tr("%1 cannot be written.").arg(m_download.fileName()),
                 m_download.errorString());
         }
         m_parser.setSink([this](QByteArrayView bytes) { save(bytes); });
@@ -226,7 +220,7 @@ Result<HttpResponse> HttpExchange::result() const
     }
     if (m_download.error() != QFileDevice::NoError) {
         return failure(ErrorCode::Unexpected,
-            Http::tr("%1 cannot be written; is the disk full?").arg(m_download.fileName()),
+            Text::tr("%1 cannot be written; is the disk full?").arg(m_download.fileName()),
             m_download.errorString());
     }
     if (m_parser.state() == HttpResponseParser::State::Complete) {
@@ -234,7 +228,7 @@ Result<HttpResponse> HttpExchange::result() const
     }
     if (m_isCancelled) {
         return failure(
-            ErrorCode::Cancelled, Http::tr("The request to %1 was cancelled.").arg(m_server.host));
+            ErrorCode::Cancelled, Text::tr("The request to %1 was cancelled.").arg(m_server.host));
     }
     if (m_isSent) {
         return std::unexpected(lostAnswer());
@@ -244,14 +238,14 @@ Result<HttpResponse> HttpExchange::result() const
     }
     if (!m_isOver) {
         return failure(ErrorCode::Unreachable,
-            Http::tr("%1 could not be reached within %n second(s); check the address and that the "
+            Text::tr("%1 could not be reached within %n second(s); check the address and that the "
                      "server runs.",
                 nullptr,
                 wholeSeconds(m_deadline))
                 .arg(m_server.host));
     }
     return failure(ErrorCode::Unreachable,
-        Http::tr("%1, port %2, could not be reached; check the address and that the server runs.")
+        Text::tr("%1, port %2, could not be reached; check the address and that the server runs.")
             .arg(m_server.host)
             .arg(m_server.port),
         m_socket.errorString());
@@ -263,22 +257,22 @@ Error HttpExchange::lostAnswer() const
     const bool isTimeout = !m_isOver;
     if (!m_request.isRead()) {
         return {ErrorCode::UnknownOutcome,
-            Http::tr("%1 took the request, but its answer was lost; whether it was done has to be "
+            Text::tr("%1 took the request, but its answer was lost; whether it was done has to be "
                      "looked up.")
                 .arg(m_server.host),
-            isTimeout ? Http::tr("no answer within %n second(s)", nullptr, wholeSeconds(m_deadline))
+            isTimeout ? Text::tr("no answer within %n second(s)", nullptr, wholeSeconds(m_deadline))
                       : m_socket.errorString(),
             {}};
     }
     if (isTimeout) {
         return {ErrorCode::Timeout,
-            Http::tr("%1 did not answer within %n second(s).", nullptr, wholeSeconds(m_deadline))
+            Text::tr("%1 did not answer within %n second(s).", nullptr, wholeSeconds(m_deadline))
                 .arg(m_server.host),
             {},
             {}};
     }
     return {ErrorCode::Unreachable,
-        Http::tr("%1 broke the connection off before it had answered.").arg(m_server.host),
+        Text::tr("%1 broke the connection off before it had answered.").arg(m_server.host),
         m_socket.errorString(),
         {}};
 }
@@ -287,7 +281,7 @@ Error HttpExchange::lostAnswer() const
 Error HttpExchange::lostOnTheWay() const
 {
     return {ErrorCode::Unreachable,
-        Http::tr("%1 did not take the whole of %2; it may lack room, or we the right to put a file "
+        Text::tr("%1 did not take the whole of %2; it may lack room, or we the right to put a file "
                  "there.")
             .arg(m_server.host, m_upload.fileName()),
         m_socket.errorString(),

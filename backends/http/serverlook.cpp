@@ -3,8 +3,8 @@
 #include "backends/http/serverlook.h"
 
 #include "backends/async/deadline.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QCoroTimer>
 #include <QHostAddress>
 #include <QNetworkProxy>
@@ -16,11 +16,6 @@
 namespace castello {
 
 namespace {
-
-struct Tls
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Tls)
-};
 
 /// A handshake that is left as soon as the server has shown its certificate.
 class Handshake : public QObject
@@ -131,15 +126,15 @@ Async<ServerLook> lookAtServer(SocketAddress endpoint,
     }
     if (stop.stop_requested()) {
         co_return failure(
-            ErrorCode::Cancelled, Tls::tr("The look at %1 was cancelled.").arg(endpoint.host));
+            ErrorCode::Cancelled, Text::tr("The look at %1 was cancelled.").arg(endpoint.host));
     }
     if (!handshake.socket().peerCertificate().isNull()) {
         co_return lookOf(handshake.socket(), handshake.errors(), trust, name);
     }
     if (!handshake.hasEnded()) {
         co_return failure(ErrorCode::Timeout,
-            Tls::tr("%1, port %2, did not answer in time; check the address, and that no firewall "
-                    "stands between.")
+            Text::tr("%1, port %2, did not answer in time; check the address, and that no firewall "
+                     "stands between.")
                 .arg(endpoint.host)
                 .arg(endpoint.port));
     }
@@ -147,11 +142,11 @@ Async<ServerLook> lookAtServer(SocketAddress endpoint,
         || handshake.socket().error() == QAbstractSocket::RemoteHostClosedError;
     co_return failure(ErrorCode::Unreachable,
         isConnected
-            ? Tls::tr("%1, port %2, does not speak HTTPS; the usual port is %3.")
+            ? Text::tr("%1, port %2, does not speak HTTPS; the usual port is %3.")
                   .arg(endpoint.host)
                   .arg(endpoint.port)
                   .arg(usualPort)
-            : Tls::tr(
+            : Text::tr(
                   "%1, port %2, could not be reached; check the address and that the server runs.")
                   .arg(endpoint.host)
                   .arg(endpoint.port),

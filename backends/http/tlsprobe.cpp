@@ -2,22 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/tlsprobe.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QCoroTimer>
 #include <QNetworkProxy>
 #include <QSslSocket>
 #include <QTimer>
 
 namespace castello {
-
-namespace {
-
-struct Tls
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Tls)
-};
-
-} // namespace
 
 Async<TlsFinding> probeTls(SocketAddress dialled,
     QString server,
@@ -58,7 +50,7 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
     socket.disconnect(&over); // closing it may signal once more, when what is captured is gone
     if (stop.stop_requested()) {
         co_return failure(
-            ErrorCode::Cancelled, Tls::tr("The look at %1 was cancelled.").arg(server));
+            ErrorCode::Cancelled, Text::tr("The look at %1 was cancelled.").arg(server));
     }
     TlsFinding finding;
     finding.certificate = socket.peerCertificate();
@@ -71,11 +63,11 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
         const bool isConnected = !finding.certificate.isNull();
         finding.trouble = Error {isConnected ? ErrorCode::PermissionDenied : ErrorCode::Unreachable,
             isConnected
-                ? Tls::tr("%1 refused the connection after it had shown its certificate; the "
-                          "client certificate "
-                          "is probably not one of this cluster.")
+                ? Text::tr("%1 refused the connection after it had shown its certificate; the "
+                           "client certificate "
+                           "is probably not one of this cluster.")
                       .arg(server)
-                : Tls::tr("%1 could not be reached; check the address and that the server runs.")
+                : Text::tr("%1 could not be reached; check the address and that the server runs.")
                       .arg(server),
             socket.errorString(),
             {}};

@@ -3,8 +3,8 @@
 #include "backends/http/tlstrust.h"
 
 #include "backends/http/tlskeys.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QCryptographicHash>
 
 #include <algorithm>
@@ -12,11 +12,6 @@
 namespace castello {
 
 namespace {
-
-struct Tls
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Tls)
-};
 
 // Upper-case hex without separators; empty when it is no SHA-256.
 QByteArray bareFingerprint(const QString &fingerprint)
@@ -49,32 +44,33 @@ bool isOldName(const TlsTrust &trust, const QList<QSslError> &errors)
 QString remedyFor(const TlsTrust &trust, const QList<QSslError> &errors)
 {
     if (isOldName(trust, errors)) {
-        return Tls::tr("%1 belongs to this cluster, but its certificate (fingerprint %2) was made "
-                       "out for another name or address. The cluster renews it soon after taking a "
-                       "new config; if it stays, check that the address is the right one.");
+        return Text::tr(
+            "%1 belongs to this cluster, but its certificate (fingerprint %2) was made "
+            "out for another name or address. The cluster renews it soon after taking a "
+            "new config; if it stays, check that the address is the right one.");
     }
     if (isOnlyTheName(errors)) {
-        return Tls::tr("The certificate of %1 is trusted, but made out for another name; use a "
-                       "name that it carries, "
-                       "or set its fingerprint to %2.");
+        return Text::tr("The certificate of %1 is trusted, but made out for another name; use a "
+                        "name that it carries, "
+                        "or set its fingerprint to %2.");
     }
     if (std::holds_alternative<PinnedCertificate>(trust.anchor)) {
-        return Tls::tr("%1 shows another certificate than the pinned one. If it was renewed and "
-                       "you trust it, set the "
-                       "fingerprint to %2.");
+        return Text::tr("%1 shows another certificate than the pinned one. If it was renewed and "
+                        "you trust it, set the "
+                        "fingerprint to %2.");
     }
     if (std::holds_alternative<PinnedAuthority>(trust.anchor)) {
-        return Tls::tr("%1 shows a certificate that the pinned authority did not sign, or that is "
-                       "not valid now (fingerprint %2); check that the address belongs to this "
-                       "server. If its authority was made anew and you trust it, pin that one.");
+        return Text::tr("%1 shows a certificate that the pinned authority did not sign, or that is "
+                        "not valid now (fingerprint %2); check that the address belongs to this "
+                        "server. If its authority was made anew and you trust it, pin that one.");
     }
     if (std::holds_alternative<GivenAuthorities>(trust.anchor)) {
-        return Tls::tr(
+        return Text::tr(
             "%1 shows a certificate that the cluster's own authority did not sign (fingerprint "
             "%2); check "
             "that the address belongs to this cluster and that the secrets bundle is its own.");
     }
-    return Tls::tr(
+    return Text::tr(
         "%1 shows a certificate that this computer does not trust. If it is your server, set its "
         "fingerprint to %2 after comparing it with the one that the server itself shows.");
 }
@@ -93,7 +89,7 @@ Result<QSslConfiguration> tlsConfiguration(const TlsTrust &trust)
     if (const auto *pinned = std::get_if<PinnedCertificate>(&trust.anchor)) {
         if (bareFingerprint(pinned->fingerprint).isEmpty()) {
             return failure(ErrorCode::InvalidInput,
-                Tls::tr(
+                Text::tr(
                     "“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…")
                     .arg(pinned->fingerprint));
         }

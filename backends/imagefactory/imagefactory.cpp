@@ -3,8 +3,8 @@
 #include "backends/imagefactory/imagefactory.h"
 
 #include "backends/http/fetching.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -20,11 +20,6 @@ constexpr auto kVersionsDeadline = 10s;
 constexpr auto kRegisterDeadline = 30s;
 constexpr auto kBuildDeadline = 10min;
 
-struct Factory
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::ImageFactory)
-};
-
 Async<QStringList> readVersions(std::shared_ptr<const HttpTransport> http, std::stop_token stop)
 {
     const QString server = http->endpoint().host;
@@ -33,7 +28,7 @@ Async<QStringList> readVersions(std::shared_ptr<const HttpTransport> http, std::
     const QJsonDocument list = QJsonDocument::fromJson(response.body);
     if (!response.isSuccess() || !list.isArray()) {
         co_return failure(ErrorCode::Unexpected,
-            Factory::tr("The image factory %1 does not say which versions it has; try again later.")
+            Text::tr("The image factory %1 does not say which versions it has; try again later.")
                 .arg(server),
             wordsOf(response));
     }
@@ -49,22 +44,22 @@ Async<void> sendSchematic(std::shared_ptr<const HttpTransport> http,
     CASTELLO_CO_TRY(response, http->send(std::move(request), kRegisterDeadline, std::move(stop)));
     if (response.status >= 400 && response.status < 500) {
         co_return failure(ErrorCode::InvalidInput,
-            Factory::tr("The image factory %1 refuses the schematic; check the system extensions "
-                        "and kernel arguments.")
+            Text::tr("The image factory %1 refuses the schematic; check the system extensions "
+                     "and kernel arguments.")
                 .arg(server),
             wordsOf(response));
     }
     const QString theirs = QJsonDocument::fromJson(response.body)["id"_L1].toString();
     if (!response.isSuccess() || theirs.isEmpty()) {
         co_return failure(ErrorCode::Unexpected,
-            Factory::tr("The image factory %1 did not register the schematic; try again later.")
+            Text::tr("The image factory %1 did not register the schematic; try again later.")
                 .arg(server),
             wordsOf(response));
     }
     if (theirs != id) {
         co_return failure(ErrorCode::Conflict,
-            Factory::tr("The image factory %1 makes another image of the schematic than was "
-                        "planned; use a factory without a login.")
+            Text::tr("The image factory %1 makes another image of the schematic than was "
+                     "planned; use a factory without a login.")
                 .arg(server),
             u"%1 ≠ %2"_s.arg(theirs, id));
     }
@@ -78,13 +73,13 @@ Async<void> askForImage(
     CASTELLO_CO_TRY(response, http->send(std::move(request), kBuildDeadline, std::move(stop)));
     if (response.status == 404) {
         co_return failure(ErrorCode::NotFound,
-            Factory::tr("The image factory %1 knows no such image; check the Talos version.")
+            Text::tr("The image factory %1 knows no such image; check the Talos version.")
                 .arg(server),
             wordsOf(response));
     }
     if (response.status >= 400) {
         co_return failure(ErrorCode::Unexpected,
-            Factory::tr("The image factory %1 cannot make the image now; try again later.")
+            Text::tr("The image factory %1 cannot make the image now; try again later.")
                 .arg(server),
             wordsOf(response));
     }
@@ -105,7 +100,7 @@ Async<void> saveImage(std::shared_ptr<const HttpTransport> http,
             std::move(stop)));
     if (!response.isSuccess()) {
         co_return failure(response.status == 404 ? ErrorCode::NotFound : ErrorCode::Unexpected,
-            Factory::tr("The image factory %1 does not hand out the image; try again later.")
+            Text::tr("The image factory %1 does not hand out the image; try again later.")
                 .arg(factory),
             wordsOf(response));
     }

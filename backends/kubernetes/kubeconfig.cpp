@@ -2,24 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/kubernetes/kubeconfig.h"
 
+#include "model/base/text.h"
 #include "model/yaml/yamlreader.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 namespace {
 
-struct Kubernetes
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Kubernetes)
-};
-
 std::unexpected<Error> unreadable(const QString &where)
 {
     return failure(ErrorCode::InvalidInput,
-        Kubernetes::tr("The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again "
-                       "from a control plane.")
+        Text::tr("The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again "
+                 "from a control plane.")
             .arg(where));
 }
 
@@ -56,7 +50,7 @@ Result<KubernetesAccess> readKubeconfig(const Secret &yaml)
 {
     const auto root = readYaml(yaml.reveal());
     if (!root) {
-        return unreadable(Kubernetes::tr("line %1").arg(root.error().position.line));
+        return unreadable(Text::tr("line %1").arg(root.error().position.line));
     }
     const YamlValue *context
         = findEntry(*root, u"contexts", u"context", textAt(root->find(u"current-context")));

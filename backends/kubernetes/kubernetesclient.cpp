@@ -7,8 +7,8 @@
 #include "backends/kubernetes/kubernetesapi.h"
 #include "backends/kubernetes/kubernetesdrain.h"
 #include "backends/kubernetes/kubernetesjson.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 
 namespace castello {
@@ -16,11 +16,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Kubernetes
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Kubernetes)
-};
 
 const QByteArray kAllObjects = "/api/v1/nodes"_ba;
 
@@ -37,7 +32,7 @@ Async<void> askReady(KubernetesRoute route, std::stop_token stop)
     }
     // 500 with a list of checks: it answers, and is not ready.
     co_return failure(ErrorCode::Unreachable,
-        Kubernetes::tr("The Kubernetes API at %1 is not ready yet; wait and try again.")
+        Text::tr("The Kubernetes API at %1 is not ready yet; wait and try again.")
             .arg(route.http->endpoint().host),
         response ? QString::fromUtf8(response->body.left(1000)) : response.error().detail);
 }

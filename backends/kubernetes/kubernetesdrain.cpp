@@ -4,8 +4,7 @@
 
 #include "backends/http/formencoding.h"
 #include "backends/kubernetes/kubernetesjson.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
@@ -13,11 +12,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
-
-struct Kubernetes
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Kubernetes)
-};
 
 constexpr Backoff kBackoff {2s, 10s, 1.5};
 
@@ -82,7 +76,7 @@ Async<DrainProgress> drainOnce(
 Error tooSlow(const QString &kubernetesNode, const DrainProgress &progress)
 {
     const QString message
-        = Kubernetes::tr("%n pod(s) still run on %1; see what holds them, then try again.",
+        = Text::tr("%n pod(s) still run on %1; see what holds them, then try again.",
             nullptr,
             progress.remaining)
               .arg(kubernetesNode);

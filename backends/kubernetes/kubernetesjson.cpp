@@ -3,9 +3,9 @@
 #include "backends/kubernetes/kubernetesjson.h"
 
 #include "backends/kubernetes/kubernetesobjects.h"
+#include "model/base/text.h"
 #include "model/providers/talosplatform.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -16,11 +16,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kCordonMark = u"castello/cordoned"_s; ///< annotation of what we cordoned
-
-struct Kubernetes
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Kubernetes)
-};
 
 ErrorCode codeOf(int status, bool isRead)
 {
@@ -48,27 +43,25 @@ QString messageOf(ErrorCode code, const QString &server)
 {
     switch (code) {
     case ErrorCode::PermissionDenied:
-        return Kubernetes::tr(
-            "The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.")
+        return Text::tr("The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.")
             .arg(server);
     case ErrorCode::NotFound:
-        return Kubernetes::tr("The Kubernetes API at %1 does not have this object.").arg(server);
+        return Text::tr("The Kubernetes API at %1 does not have this object.").arg(server);
     case ErrorCode::Conflict:
-        return Kubernetes::tr("The Kubernetes API at %1 cannot do this now; wait and try again.")
+        return Text::tr("The Kubernetes API at %1 cannot do this now; wait and try again.")
             .arg(server);
     case ErrorCode::InvalidInput:
-        return Kubernetes::tr("The Kubernetes API at %1 does not accept this request.").arg(server);
+        return Text::tr("The Kubernetes API at %1 does not accept this request.").arg(server);
     case ErrorCode::Timeout:
     case ErrorCode::Unreachable:
-        return Kubernetes::tr(
-            "The Kubernetes API at %1 is not ready to answer; wait and try again.")
+        return Text::tr("The Kubernetes API at %1 is not ready to answer; wait and try again.")
             .arg(server);
     case ErrorCode::UnknownOutcome:
-        return Kubernetes::tr(
+        return Text::tr(
             "The Kubernetes API at %1 did not say whether it was done; look before repeating it.")
             .arg(server);
     default:
-        return Kubernetes::tr("The Kubernetes API at %1 failed; its own words follow.").arg(server);
+        return Text::tr("The Kubernetes API at %1 failed; its own words follow.").arg(server);
     }
 }
 
@@ -134,8 +127,8 @@ Result<QJsonObject> readKubernetesJson(const HttpResponse &response)
     const QJsonDocument document = QJsonDocument::fromJson(response.body);
     if (!document.isObject()) {
         return failure(ErrorCode::Unexpected,
-            Kubernetes::tr("The Kubernetes API gave an answer that is no JSON; check that the "
-                           "endpoint is a Kubernetes API."));
+            Text::tr("The Kubernetes API gave an answer that is no JSON; check that the "
+                     "endpoint is a Kubernetes API."));
     }
     return document.object();
 }

@@ -4,8 +4,8 @@
 
 #include "backends/http/formencoding.h"
 #include "backends/kubernetes/kubernetesjson.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QHash>
 #include <QJsonDocument>
 
@@ -14,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Kubernetes
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Kubernetes)
-};
 
 QByteArray groupPath(const QString &apiVersion)
 {
@@ -98,7 +93,7 @@ Async<QByteArray> KubernetesObjects::targetOf(
     }
     if (resource.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Kubernetes::tr("The Kubernetes API at %1 knows no objects of the kind %2.")
+            Text::tr("The Kubernetes API at %1 knows no objects of the kind %2.")
                 .arg(route.http->endpoint().host, object.kind));
     }
     QByteArray target = groupPath(object.apiVersion);

@@ -6,8 +6,8 @@
 #include "backends/opening/makesite.h"
 #include "backends/opening/openprovider.h"
 #include "backends/opening/tokens.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 
 namespace castello {
@@ -15,11 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::OpenSite)
-};
 
 Result<std::shared_ptr<Site>> openFiles(
     const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)

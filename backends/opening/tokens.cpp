@@ -3,20 +3,14 @@
 #include "backends/opening/tokens.h"
 
 #include "backends/engine/folders.h"
+#include "model/base/text.h"
 #include "model/edit/alterations.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::OpenSite)
-};
 
 /// The token that the castle names for a repository, if it does and the server asks for one; as
 /// with a provider's.

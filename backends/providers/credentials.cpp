@@ -4,8 +4,7 @@
 
 #include "backends/http/httpclient.h"
 #include "model/base/shellword.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
@@ -15,11 +14,6 @@ namespace {
 
 constexpr quint16 kUsualPort = 8006; ///< where a server is named without one: Proxmox VE's
 constexpr auto kMark = "\nfor "_L1; ///< before each server
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::KeptLogins)
-};
 
 Async<KeptLogin> readLogin(std::shared_ptr<KeyStore> keys, QString entry)
 {

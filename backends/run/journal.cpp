@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/run/journal.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
@@ -16,15 +17,6 @@
 namespace castello {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Journal)
-};
-
-} // namespace
 
 Journal::Journal(const QString &folder, const Clock *clock)
     : m_folder(folder)

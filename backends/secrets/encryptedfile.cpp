@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/encryptedfile.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QDir>
 #include <QFileInfo>
 #include <QSaveFile>
@@ -10,11 +11,6 @@
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EncryptedFile)
-};
 
 std::unexpected<Error> notReadable(const QFile &file)
 {

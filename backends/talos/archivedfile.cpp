@@ -14,10 +14,10 @@ namespace castello {
 
 namespace {
 
-constexpr qsizetype kBlock = 512;
+constexpr qsizetype kTarBlock = 512;
 constexpr qsizetype kUnpackedAtOnce = 64 * 1024;
 
-std::unexpected<Error> broken(const char *detail)
+std::unexpected<Error> brokenArchive(const char *detail)
 {
     return failure(ErrorCode::Unexpected,
         QCoreApplication::translate(
@@ -46,7 +46,7 @@ std::optional<qint64> octal(QByteArrayView field)
 bool hasRightChecksum(QByteArrayView header)
 {
     qint64 sum = 0;
-    for (qsizetype i = 0; i < kBlock; ++i) {
+    for (qsizetype i = 0; i < kTarBlock; ++i) {
         sum += i >= 148 && i < 156 ? ' ' : uchar(header[i]);
     }
     return octal(header.sliced(148, 8)) == sum;
@@ -100,7 +100,7 @@ Result<void> ArchivedFile::Parts::unpack(QByteArrayView packed)
         m_stream.avail_out = uInt(m_plain.size());
         const int end = inflate(&m_stream, Z_NO_FLUSH);
         if (end != Z_OK && end != Z_STREAM_END && end != Z_BUF_ERROR) {
-            return broken("gzip");
+            return brokenArchive("gzip");
         }
         m_isUnpacked = end == Z_STREAM_END;
         const qsizetype size = m_plain.size() - qsizetype(m_stream.avail_out);
@@ -131,10 +131,10 @@ Result<void> ArchivedFile::Parts::readTar(QByteArrayView plain)
             m_padding -= skipped;
             plain = plain.sliced(skipped);
         } else {
-            const qsizetype size = std::min(kBlock - m_header.size(), plain.size());
+            const qsizetype size = std::min(kTarBlock - m_header.size(), plain.size());
             m_header += plain.first(size);
             plain = plain.sliced(size);
-            if (m_header.size() == kBlock) {
+            if (m_header.size() == kTarBlock) {
                 if (auto read = readHeader(); !read) {
                     return read;
                 }
@@ -153,10 +153,10 @@ Result<void> ArchivedFile::Parts::readHeader()
     }
     const auto size = octal(QByteArrayView(header).sliced(124, 12));
     if (!size || !hasRightChecksum(header)) {
-        return broken("tar header");
+        return brokenArchive("tar header");
     }
     m_content = *size;
-    m_padding = (kBlock - *size % kBlock) % kBlock;
+    m_padding = (kTarBlock - *size % kTarBlock) % kTarBlock;
     const QByteArrayView name = QByteArrayView(header).first(qstrnlen(header.data(), 100));
     const bool isFile = header[156] == '0' || header[156] == '\0';
     m_isWanted = isFile && !m_wasFound && name == m_name;
@@ -167,13 +167,13 @@ Result<void> ArchivedFile::Parts::readHeader()
 Result<void> ArchivedFile::Parts::finish() const
 {
     if (!m_isUnpacked) {
-        return broken("gzip ends early");
+        return brokenArchive("gzip ends early");
     }
     if (m_content > 0 || !m_header.isEmpty()) {
-        return broken("tar ends early");
+        return brokenArchive("tar ends early");
     }
     if (!m_wasFound) {
-        return broken("no such file");
+        return brokenArchive("no such file");
     }
     return {};
 }

@@ -7,8 +7,7 @@
 #include "backends/talos/grpccall.h"
 #include "machine.qpb.h"
 #include "machine_client.grpc.qpb.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
@@ -22,11 +21,6 @@ using Machine = machine::MachineService::Client;
 
 /// Source: Talos v1.9 to v1.14 pkg/machinery/constants, EtcdDataPath; etcd server/storage/datadir.
 constexpr QLatin1StringView kDatabase("/var/lib/etcd/member/snap/db");
-
-struct Talos
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Talos)
-};
 
 } // namespace
 
@@ -42,7 +36,7 @@ Async<void> fetchEtcdSnapshot(
         connection, &Machine::EtcdSnapshot, machine::EtcdSnapshotRequest(), pass, stop));
     if (!check.isWhole()) {
         co_return failure(ErrorCode::Unexpected,
-            Talos::tr("%1 sent an etcd snapshot that is not whole; try again.")
+            Text::tr("%1 sent an etcd snapshot that is not whole; try again.")
                 .arg(connection->endpoint.host),
             QStringLiteral("%1 bytes").arg(check.size()));
     }
@@ -60,7 +54,7 @@ Async<void> fetchEtcdDatabase(
         = co_await callLongStream<Data>(connection, &Machine::Copy, request, unpack, stop);
     if (!sent && sent.error().error.detail.contains("no such file"_L1)) { // a status without a code
         co_return failure(ErrorCode::NotFound,
-            Talos::tr("%1 has no etcd data.").arg(connection->endpoint.host),
+            Text::tr("%1 has no etcd data.").arg(connection->endpoint.host),
             sent.error().error.detail);
     }
     if (!sent) {

@@ -3,8 +3,8 @@
 #include "backends/talos/grpccall.h"
 
 #include "backends/talos/talosprobe.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QCoroTimer>
 
 namespace castello {
@@ -12,11 +12,6 @@ namespace castello {
 using namespace std::chrono_literals;
 
 namespace {
-
-struct Talos
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Talos)
-};
 
 constexpr auto kProbePatience = 3s;
 
@@ -124,10 +119,8 @@ QCoro::Task<GrpcFailure> explainGrpcEnd(std::shared_ptr<const TalosConnection> c
         if (deadline->hasExpired() && effect == Effect::Changes) {
             co_return lostAnswer(server, effect);
         }
-        co_return GrpcFailure {deadline->explain({ErrorCode::Cancelled,
-            Talos::tr("The call to %1 was cancelled.").arg(server),
-            {},
-            {}})};
+        co_return GrpcFailure {deadline->explain(
+            {ErrorCode::Cancelled, Text::tr("The call to %1 was cancelled.").arg(server), {}, {}})};
     }
     if (!isSocketTrouble(*status)) {
         co_return explainStatus(
@@ -152,7 +145,7 @@ QCoro::Task<GrpcFailure> explainGrpcEnd(std::shared_ptr<const TalosConnection> c
 GrpcFailure garbledAnswer(const TalosConnection &connection, Effect effect)
 {
     const QString message
-        = Talos::tr("%1 gave an answer that Castello cannot read; check that Talos runs there.");
+        = Text::tr("%1 gave an answer that Castello cannot read; check that Talos runs there.");
     return {{effect == Effect::Changes ? ErrorCode::UnknownOutcome : ErrorCode::Unexpected,
         message.arg(connection.endpoint.host),
         {},

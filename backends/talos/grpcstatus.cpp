@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/talos/grpcstatus.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <cctype>
 
@@ -10,23 +10,18 @@ namespace castello {
 
 namespace {
 
-struct Talos
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Talos)
-};
-
 // The machine broke off: for a question nothing is lost, a change has to be looked at.
 Error brokenOff(const QString &server, Effect effect)
 {
     if (effect == Effect::Reads) {
         return {ErrorCode::Unreachable,
-            Talos::tr("%1 does not answer now; try again.").arg(server),
+            Text::tr("%1 does not answer now; try again.").arg(server),
             {},
             {}};
     }
     return {ErrorCode::UnknownOutcome,
-        Talos::tr("%1 broke off before it said whether it was done; look at the machine before "
-                  "repeating it.")
+        Text::tr("%1 broke off before it said whether it was done; look at the machine before "
+                 "repeating it.")
             .arg(server),
         {},
         {}};
@@ -38,49 +33,49 @@ Error errorOf(GrpcStatus status, const QString &server, Effect effect)
     case GrpcStatus::InvalidArgument:
     case GrpcStatus::OutOfRange:
         return {ErrorCode::InvalidInput,
-            Talos::tr("%1 does not accept this; correct what it names.").arg(server),
+            Text::tr("%1 does not accept this; correct what it names.").arg(server),
             {},
             {}};
     case GrpcStatus::NotFound:
-        return {ErrorCode::NotFound, Talos::tr("%1 does not have this.").arg(server), {}, {}};
+        return {ErrorCode::NotFound, Text::tr("%1 does not have this.").arg(server), {}, {}};
     case GrpcStatus::AlreadyExists:
-        return {ErrorCode::Conflict, Talos::tr("On %1 this was done before.").arg(server), {}, {}};
+        return {ErrorCode::Conflict, Text::tr("On %1 this was done before.").arg(server), {}, {}};
     case GrpcStatus::FailedPrecondition:
     case GrpcStatus::Aborted:
         return {ErrorCode::Conflict,
-            Talos::tr("%1 cannot do this in its present state; wait and try again.").arg(server),
+            Text::tr("%1 cannot do this in its present state; wait and try again.").arg(server),
             {},
             {}};
     case GrpcStatus::PermissionDenied:
     case GrpcStatus::Unauthenticated:
         return {ErrorCode::PermissionDenied,
-            Talos::tr("%1 does not allow this; the client certificate needs the role os:admin, and "
-                      "in maintenance mode "
-                      "only reading and applying a config are allowed.")
+            Text::tr("%1 does not allow this; the client certificate needs the role os:admin, and "
+                     "in maintenance mode "
+                     "only reading and applying a config are allowed.")
                 .arg(server),
             {},
             {}};
     case GrpcStatus::Unavailable: // it answered: nothing was done
         return {ErrorCode::Unreachable,
-            Talos::tr("%1 is not ready to answer; try again.").arg(server),
+            Text::tr("%1 is not ready to answer; try again.").arg(server),
             {},
             {}};
     case GrpcStatus::DeadlineExceeded:
         if (effect == Effect::Reads) {
             return {
-                ErrorCode::Timeout, Talos::tr("%1 took too long; try again.").arg(server), {}, {}};
+                ErrorCode::Timeout, Text::tr("%1 took too long; try again.").arg(server), {}, {}};
         }
         return brokenOff(server, effect);
     case GrpcStatus::Cancelled:
         return brokenOff(server, effect);
     case GrpcStatus::Unimplemented:
         return {ErrorCode::Unexpected,
-            Talos::tr("The Talos version on %1 does not know this call.").arg(server),
+            Text::tr("The Talos version on %1 does not know this call.").arg(server),
             {},
             {}};
     default:
         return {ErrorCode::Unexpected,
-            Talos::tr("%1 failed; its own words follow.").arg(server),
+            Text::tr("%1 failed; its own words follow.").arg(server),
             {},
             {}};
     }

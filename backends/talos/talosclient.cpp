@@ -10,8 +10,7 @@
 #include "backends/talos/talosstate.h"
 #include "machine.qpb.h"
 #include "machine_client.grpc.qpb.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -27,17 +26,12 @@ using talosapi::common::Empty;
 using Machine = machine::MachineService::Client;
 using Connection = std::shared_ptr<const TalosConnection>;
 
-struct Talos
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Talos)
-};
-
 // A direct call has exactly one item in its answer; Talos without one has gone astray.
 template <class Reply>
 auto onlyItem(const Reply &reply) -> Result<std::decay_t<decltype(reply.messages().first())>>
 {
     if (reply.messages().isEmpty()) {
-        return failure(ErrorCode::Unexpected, Talos::tr("Talos gave an empty answer; try again."));
+        return failure(ErrorCode::Unexpected, Text::tr("Talos gave an empty answer; try again."));
     }
     return reply.messages().first();
 }

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/talos/talosresource.h"
 
+#include "model/base/text.h"
 #include "model/yaml/yamlreader.h"
-
-#include <QCoreApplication>
 
 #include <array>
 
@@ -12,16 +11,11 @@ namespace castello {
 
 namespace {
 
-struct Talos
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Talos)
-};
-
 std::unexpected<Error> unreadable(const TalosResource &resource, QStringView key)
 {
     return failure(ErrorCode::Unexpected,
-        Talos::tr("Talos says something about “%1” that Castello cannot read; its version may be "
-                  "too new.")
+        Text::tr("Talos says something about “%1” that Castello cannot read; its version may be "
+                 "too new.")
             .arg(resource.id),
         key.toString());
 }

@@ -2,18 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/addressuse.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct AddressUseText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 void addUses(const QString &key, const Network &network, QList<AddressUse> &uses)
 {
@@ -22,23 +17,23 @@ void addUses(const QString &key, const Network &network, QList<AddressUse> &uses
         uses.append({key,
             singleAddress(network.cidr.network()),
             path + QStringList {u"cidr"_s},
-            AddressUseText::tr("the network's own address")});
+            Text::tr("the network's own address")});
         uses.append({key,
             singleAddress(network.cidr.lastAddress()),
             path + QStringList {u"cidr"_s},
-            AddressUseText::tr("the broadcast address")});
+            Text::tr("the broadcast address")});
     }
     if (network.gateway) {
         uses.append({key,
             singleAddress(*network.gateway),
             path + QStringList {u"gateway"_s},
-            AddressUseText::tr("the gateway")});
+            Text::tr("the gateway")});
     }
     if (network.dhcpRange) {
         uses.append({key,
             *network.dhcpRange,
             path + QStringList {u"dhcpRange"_s},
-            AddressUseText::tr("the DHCP range")});
+            Text::tr("the DHCP range")});
     }
 }
 
@@ -69,7 +64,7 @@ QList<AddressUse> addressUses(const Castle &castle)
         uses.append({networkOf(castle, *vip),
             singleAddress(*vip),
             {u"cluster"_s, u"endpoint"_s, u"vip"_s},
-            AddressUseText::tr("the virtual address")});
+            Text::tr("the virtual address")});
     }
     const auto address = IpAddress::parse(castle.cluster.endpoint.loadBalancer);
     const bool isRouter = address
@@ -78,14 +73,14 @@ QList<AddressUse> addressUses(const Castle &castle)
         uses.append({networkOf(castle, *address),
             singleAddress(*address),
             {u"cluster"_s, u"endpoint"_s, u"loadBalancer"_s},
-            AddressUseText::tr("the load balancer in front of the control planes")});
+            Text::tr("the load balancer in front of the control planes")});
     }
     for (const Group &group : castle.groups) {
         for (const auto &[key, range] : group.addresses.asKeyValueRange()) {
             uses.append({key,
                 range,
                 {u"groups"_s, group.key, u"addresses"_s, key},
-                AddressUseText::tr("the range of “%1”").arg(group.key)});
+                Text::tr("the range of “%1”").arg(group.key)});
         }
     }
     if (castle.components.metallb) {
@@ -93,7 +88,7 @@ QList<AddressUse> addressUses(const Castle &castle)
         uses.append({networkOf(castle, pool.first()),
             pool,
             {u"components"_s, u"metallb"_s, u"pool"_s},
-            AddressUseText::tr("the load balancer's pool")});
+            Text::tr("the load balancer's pool")});
     }
     return uses;
 }

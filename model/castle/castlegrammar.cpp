@@ -2,24 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/castlegrammar.h"
 
+#include "model/base/text.h"
 #include "model/castle/providerkeys.h"
 #include "model/castle/valueforms.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello::grammar {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct ReaderText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleReader)
-};
-
-} // namespace
 
 constexpr int kMaximumCores = 512;
 
@@ -74,8 +65,8 @@ static bool read(const Cursor &cursor, Endpoint &target)
     const bool isGood = readFields<Endpoint>(cursor, kFields<Endpoint>, target);
     if (isGood && cursor.value().entries().size() > 1) {
         cursor.reportKey(QStringLiteral("bad-value"),
-            ReaderText::tr("“%1” can have only one of vip, address, dns and "
-                           "loadBalancer")
+            Text::tr("“%1” can have only one of vip, address, dns and "
+                     "loadBalancer")
                 .arg(cursor.path()));
         return false;
     }
@@ -139,9 +130,8 @@ static bool readOverrides(const Cursor &cursor, Group &group)
             = entry.key.startsWith(prefix) ? entry.key.sliced(prefix.size()) : QString();
         if (!ordinalForm.match(ordinal).hasMatch()) {
             machine.reportKey(QStringLiteral("unknown-key"),
-                ReaderText::tr(
-                    "“%1” is no machine of this group; its machines are %2-1, %2-2 and so "
-                    "on")
+                Text::tr("“%1” is no machine of this group; its machines are %2-1, %2-2 and so "
+                         "on")
                     .arg(entry.key, group.key));
             isGood = false;
             continue;

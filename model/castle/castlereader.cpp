@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/castlereader.h"
 
+#include "model/base/text.h"
 #include "model/castle/castlegrammar.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello {
@@ -12,11 +12,6 @@ namespace castello {
 using grammar::Cursor;
 
 namespace {
-
-struct ReaderText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleReader)
-};
 
 /// Whether the document is of a form that this version reads; if not, nothing else is worth saying.
 bool checkForm(const Cursor &cursor)
@@ -29,17 +24,16 @@ bool checkForm(const Cursor &cursor)
             *version, QStringLiteral("apiVersion"), version->position(), cursor.findings());
         const bool isNewer = ours.match(version->text()).captured(1).toInt() > 1;
         at.report(QStringLiteral("api-version"),
-            isNewer ? ReaderText::tr(
-                          "This castle was written for a newer Castello (%1); update Castello")
+            isNewer ? Text::tr("This castle was written for a newer Castello (%1); update Castello")
                           .arg(version->text())
-                    : ReaderText::tr("“%1” is not a version of castle documents; write castello/v1")
+                    : Text::tr("“%1” is not a version of castle documents; write castello/v1")
                           .arg(version->text()));
         return false;
     }
     if (kind && kind->text() != grammar::kDocumentKind) {
         const Cursor at(*kind, QStringLiteral("kind"), kind->position(), cursor.findings());
         at.report(QStringLiteral("api-version"),
-            ReaderText::tr("This document is a “%1”, not a Castle").arg(kind->text()));
+            Text::tr("This document is a “%1”, not a Castle").arg(kind->text()));
         return false;
     }
     return true;

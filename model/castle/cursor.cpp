@@ -2,24 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/cursor.h"
 
+#include "model/base/text.h"
 #include "model/castle/nearestkey.h"
 #include "model/yaml/yamlpath.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello::grammar {
 
 namespace {
 
-struct CursorText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleReader)
-};
-
 QString knownWords(const QStringList &known)
 {
-    return CursorText::tr("Known here: %1.").arg(known.join(QStringLiteral(", ")));
+    return Text::tr("Known here: %1.").arg(known.join(QStringLiteral(", ")));
 }
 
 } // namespace
@@ -64,15 +59,15 @@ void Cursor::reportKey(const QString &rule, const QString &summary, const QStrin
 void Cursor::reportType(const QString &expected) const
 {
     const QString summary = m_value.isNull()
-        ? CursorText::tr("“%1” has no value; write %2 or remove the line").arg(m_path, expected)
-        : CursorText::tr("“%1” must be %2").arg(m_path, expected);
+        ? Text::tr("“%1” has no value; write %2 or remove the line").arg(m_path, expected)
+        : Text::tr("“%1” must be %2").arg(m_path, expected);
     report(QStringLiteral("wrong-type"), summary);
 }
 
 bool Cursor::expectMapping() const
 {
     if (!m_value.isMapping()) {
-        reportType(CursorText::tr("a mapping, that is keys with values"));
+        reportType(Text::tr("a mapping, that is keys with values"));
     }
     return m_value.isMapping();
 }
@@ -80,7 +75,7 @@ bool Cursor::expectMapping() const
 bool Cursor::expectSequence() const
 {
     if (!m_value.isSequence()) {
-        reportType(CursorText::tr("a list, for example [a, b]"));
+        reportType(Text::tr("a list, for example [a, b]"));
     }
     return m_value.isSequence();
 }
@@ -91,21 +86,21 @@ std::optional<QString> Cursor::expectText() const
         return m_value.text();
     }
     if (!m_value.isScalar() || m_value.isNull()) {
-        reportType(CursorText::tr("a text"));
+        reportType(Text::tr("a text"));
         return std::nullopt;
     }
     const QString quoted = u'"' + m_value.text() + u'"';
     report(QStringLiteral("wrong-type"),
-        CursorText::tr("“%1” must be a text; YAML takes %2 for something else, so put it in quotes")
+        Text::tr("“%1” must be a text; YAML takes %2 for something else, so put it in quotes")
             .arg(m_path, m_value.text()),
-        DocumentChange {CursorText::tr("Write %1").arg(quoted), {{m_path, quoted}}});
+        DocumentChange {Text::tr("Write %1").arg(quoted), {{m_path, quoted}}});
     return std::nullopt;
 }
 
 std::optional<QString> Cursor::expectScalar() const
 {
     if (!m_value.isScalar() || m_value.isNull()) {
-        reportType(CursorText::tr("one value"));
+        reportType(Text::tr("one value"));
         return std::nullopt;
     }
     return m_value.text();
@@ -116,7 +111,7 @@ bool read(const Cursor &cursor, QString &target)
     const std::optional<QString> text = cursor.expectText();
     if (text && text->isEmpty()) {
         cursor.report(QStringLiteral("bad-value"),
-            CursorText::tr("“%1” is empty; write a value or remove the line").arg(cursor.path()));
+            Text::tr("“%1” is empty; write a value or remove the line").arg(cursor.path()));
         return false;
     }
     target = text.value_or(QString());
@@ -126,7 +121,7 @@ bool read(const Cursor &cursor, QString &target)
 bool read(const Cursor &cursor, bool &target)
 {
     if (cursor.value().kind() != YamlValue::Kind::Boolean) {
-        cursor.reportType(CursorText::tr("true or false"));
+        cursor.reportType(Text::tr("true or false"));
         return false;
     }
     target = cursor.value().toBool();
@@ -141,15 +136,12 @@ bool readInteger(const Cursor &cursor, int minimum, int maximum, int &target)
         && decimal.matchView(cursor.value().text()).hasMatch();
     const qint64 number = isPlain ? cursor.value().text().toLongLong() : 0;
     if (!isPlain) {
-        cursor.reportType(CursorText::tr("a whole number"));
+        cursor.reportType(Text::tr("a whole number"));
         return false;
     }
     if (number < minimum || number > maximum) {
         cursor.report(QStringLiteral("out-of-range"),
-            CursorText::tr("“%1” must be from %2 to %3")
-                .arg(cursor.path())
-                .arg(minimum)
-                .arg(maximum));
+            Text::tr("“%1” must be from %2 to %3").arg(cursor.path()).arg(minimum).arg(maximum));
         return false;
     }
     target = int(number);
@@ -175,10 +167,10 @@ void reportUnknownName(const Cursor &cursor, const QString &text, const QStringL
     const QString nearest = nearestKey(text, known);
     std::optional<DocumentChange> fix;
     if (!nearest.isEmpty()) {
-        fix = DocumentChange {CursorText::tr("Write %1").arg(nearest), {{cursor.path(), nearest}}};
+        fix = DocumentChange {Text::tr("Write %1").arg(nearest), {{cursor.path(), nearest}}};
     }
     cursor.report(QStringLiteral("bad-value"),
-        CursorText::tr("“%1” is not known for “%2”; write one of: %3")
+        Text::tr("“%1” is not known for “%2”; write one of: %3")
             .arg(text, cursor.path(), known.join(QStringLiteral(", "))),
         fix);
 }
@@ -187,8 +179,7 @@ void reportUnparsable(const Cursor &cursor, const Error &error, const QString &c
 {
     std::optional<DocumentChange> fix;
     if (!correction.isEmpty()) {
-        fix = DocumentChange {
-            CursorText::tr("Write %1").arg(correction), {{cursor.path(), correction}}};
+        fix = DocumentChange {Text::tr("Write %1").arg(correction), {{cursor.path(), correction}}};
     }
     cursor.report(QStringLiteral("bad-value"), error.message, fix);
 }
@@ -199,17 +190,16 @@ void reportUnknownKey(const Cursor &cursor, const QStringList &known)
     const QString nearest = nearestKey(key, known);
     cursor.reportKey(QStringLiteral("unknown-key"),
         nearest.isEmpty()
-            ? CursorText::tr("The key “%1” is not known here").arg(key)
-            : CursorText::tr("The key “%1” is not known here: did you mean %2?").arg(key, nearest),
+            ? Text::tr("The key “%1” is not known here").arg(key)
+            : Text::tr("The key “%1” is not known here: did you mean %2?").arg(key, nearest),
         knownWords(known));
 }
 
 void reportMissingKey(const Cursor &cursor, const QString &key)
 {
     cursor.reportKey(QStringLiteral("missing-key"),
-        cursor.path().isEmpty()
-            ? CursorText::tr("The key “%1” is missing").arg(key)
-            : CursorText::tr("“%1” lacks the key “%2”").arg(cursor.path(), key));
+        cursor.path().isEmpty() ? Text::tr("The key “%1” is missing").arg(key)
+                                : Text::tr("“%1” lacks the key “%2”").arg(cursor.path(), key));
 }
 
 } // namespace castello::grammar

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/foreignaddresses.h"
 
+#include "model/base/text.h"
 #include "model/castle/dualstack.h"
 #include "model/providers/providerkind.h"
 
-#include <QCoreApplication>
 #include <QUrl>
 
 #include <algorithm>
@@ -16,11 +16,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct ForeignAddressText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// The host of a URL, or of an image: `192.168.1.5:5000/blog:1.4`.
 QString hostIn(const QString &written)
@@ -56,12 +51,10 @@ private:
 void addServersOf(const QString &key, const Network &network, Owners &owners)
 {
     for (const IpAddress &server : network.dns) {
-        owners.add(server.toString(),
-            {u"networks"_s, key, u"dns"_s},
-            ForeignAddressText::tr("a name server"));
+        owners.add(server.toString(), {u"networks"_s, key, u"dns"_s}, Text::tr("a name server"));
     }
     for (const QString &server : network.ntp) {
-        owners.add(server, {u"networks"_s, key, u"ntp"_s}, ForeignAddressText::tr("a time server"));
+        owners.add(server, {u"networks"_s, key, u"ntp"_s}, Text::tr("a time server"));
     }
 }
 
@@ -117,7 +110,7 @@ void addServersOf(const QList<TalosPatch> &patches, const QStringList &path, Own
                     isThere ? textsAt(document, place.path) : QStringList()) {
                     owners.add(IpAddress::parse(server) ? server : hostIn(server),
                         path,
-                        ForeignAddressText::tr("a server that the machines use"));
+                        Text::tr("a server that the machines use"));
                 }
             }
         }
@@ -128,9 +121,8 @@ void addRepository(
     const QString &key, const std::optional<GitRepository> &repository, Owners &owners)
 {
     if (repository) {
-        owners.add(hostIn(repository->remote),
-            {u"gitops"_s, key, u"remote"_s},
-            ForeignAddressText::tr("a Git server"));
+        owners.add(
+            hostIn(repository->remote), {u"gitops"_s, key, u"remote"_s}, Text::tr("a Git server"));
     }
 }
 
@@ -150,17 +142,17 @@ QList<ForeignAddress> foreignAddresses(const Castle &castle)
     for (const auto &[registry, mirror] : castle.cluster.registryMirrors.asKeyValueRange()) {
         owners.add(hostIn(mirror),
             {u"cluster"_s, u"registryMirrors"_s, registry},
-            ForeignAddressText::tr("the mirror of %1").arg(registry));
+            Text::tr("the mirror of %1").arg(registry));
     }
     owners.add(hostIn(castle.cluster.diskEncryption),
         {u"cluster"_s, u"diskEncryption"_s},
-        ForeignAddressText::tr("the server with the keys of the disks"));
+        Text::tr("the server with the keys of the disks"));
     addRepository(u"infrastructure"_s, castle.gitops.infrastructure, owners);
     addRepository(u"workloads"_s, castle.gitops.workloads, owners);
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
         owners.add(hostIn(app.image),
             {u"apps"_s, name, u"image"_s},
-            ForeignAddressText::tr("the registry of “%1”").arg(name));
+            Text::tr("the registry of “%1”").arg(name));
     }
     addServersOf(castle.cluster.patches, {u"cluster"_s, u"patches"_s}, owners);
     for (const Group &group : castle.groups) {

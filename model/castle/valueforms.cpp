@@ -2,23 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/valueforms.h"
 
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 #include "model/yaml/yamlreader.h"
 #include "model/yaml/yamlscalar.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello::grammar {
-
-namespace {
-
-struct ReaderText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleReader)
-};
-
-} // namespace
 
 bool read(const Cursor &cursor, QUuid &target)
 {
@@ -28,7 +19,7 @@ bool read(const Cursor &cursor, QUuid &target)
     target = text && form.match(*text).hasMatch() ? QUuid::fromString(*text) : QUuid();
     if (text && target.isNull()) {
         cursor.report(QStringLiteral("bad-value"),
-            ReaderText::tr("“%1” is not a UUID; castello new makes one").arg(*text));
+            Text::tr("“%1” is not a UUID; castello new makes one").arg(*text));
     }
     return !target.isNull();
 }
@@ -47,7 +38,7 @@ bool read(const Cursor &cursor, HostRef &target)
     const QStringList parts = text->split(u'/');
     if (parts.size() != 2 || parts.contains(QString())) {
         cursor.report(QStringLiteral("bad-value"),
-            ReaderText::tr("“%1” is not a host; write provider and host, for example home/%2")
+            Text::tr("“%1” is not a host; write provider and host, for example home/%2")
                 .arg(*text, usualKind().usualHost));
         return false;
     }
@@ -78,15 +69,15 @@ bool read(const Cursor &cursor, TalosPatch &target)
     const auto documents = readYamlDocuments(text->toUtf8());
     if (!documents) {
         cursor.report(QStringLiteral("bad-value"),
-            ReaderText::tr("This patch is no YAML: line %1: %2")
+            Text::tr("This patch is no YAML: line %1: %2")
                 .arg(documents.error().position.line)
                 .arg(documents.error().message));
         return false;
     }
     if (documents->isEmpty() || !std::ranges::all_of(*documents, &YamlValue::isMapping)) {
         cursor.report(QStringLiteral("bad-value"),
-            ReaderText::tr("A patch is a part of a Talos machine config, for example "
-                           "{machine: {sysctls: {vm.max_map_count: \"262144\"}}}"));
+            Text::tr("A patch is a part of a Talos machine config, for example "
+                     "{machine: {sysctls: {vm.max_map_count: \"262144\"}}}"));
         return false;
     }
     target.documents = *documents;

@@ -2,20 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/allfixes.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::AllFixes)
-};
-
-} // namespace
 
 std::optional<DocumentChange> allFixes(CastleDocument document)
 {

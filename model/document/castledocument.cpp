@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/castledocument.h"
 
+#include "model/base/text.h"
 #include "model/castle/castlereader.h"
 #include "model/document/patchfiles.h"
 #include "model/validate/clearsecrets.h"
@@ -9,7 +10,6 @@
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
 #include <QSaveFile>
@@ -20,17 +20,12 @@ namespace castello {
 
 namespace {
 
-struct CastleDocumentText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleDocument)
-};
-
 constexpr qint64 kMaximumBytes = 4 * 1024 * 1024;
 
 std::unexpected<Error> notAFile(const QString &path)
 {
-    return failure(ErrorCode::InvalidInput,
-        CastleDocumentText::tr("“%1” is not a file; name a castle file").arg(path));
+    return failure(
+        ErrorCode::InvalidInput, Text::tr("“%1” is not a file; name a castle file").arg(path));
 }
 
 Result<QByteArray> readFile(const QString &path)
@@ -38,8 +33,7 @@ Result<QByteArray> readFile(const QString &path)
     const QFileInfo info(path);
     if (!info.exists()) {
         return failure(ErrorCode::NotFound,
-            CastleDocumentText::tr(
-                "There is no file “%1”; check the name, or make a castle with castello new")
+            Text::tr("There is no file “%1”; check the name, or make a castle with castello new")
                 .arg(path));
     }
     if (!info.isFile()) {
@@ -48,13 +42,13 @@ Result<QByteArray> readFile(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
         return failure(ErrorCode::PermissionDenied,
-            CastleDocumentText::tr("“%1” cannot be read; check its permissions").arg(path),
+            Text::tr("“%1” cannot be read; check its permissions").arg(path),
             file.errorString());
     }
     QByteArray text = file.read(kMaximumBytes + 1);
     if (file.error() != QFileDevice::NoError) {
         return failure(ErrorCode::Unexpected,
-            CastleDocumentText::tr("“%1” cannot be read to its end").arg(path),
+            Text::tr("“%1” cannot be read to its end").arg(path),
             file.errorString());
     }
     return text;
@@ -91,11 +85,11 @@ QString severityWord(Severity severity)
 {
     switch (severity) {
     case Severity::Error:
-        return CastleDocumentText::tr("error");
+        return Text::tr("error");
     case Severity::Warning:
-        return CastleDocumentText::tr("warning");
+        return Text::tr("warning");
     case Severity::Hint:
-        return CastleDocumentText::tr("hint");
+        return Text::tr("hint");
     }
     return {};
 }
@@ -110,16 +104,15 @@ Result<CastleDocument> CastleDocument::open(const QString &path)
     }
     if (text->size() > kMaximumBytes) {
         return failure(ErrorCode::InvalidInput,
-            CastleDocumentText::tr("“%1” is larger than 4 MiB; that is no castle file").arg(path));
+            Text::tr("“%1” is larger than 4 MiB; that is no castle file").arg(path));
     }
     if (text->contains('\0')) {
         return failure(ErrorCode::InvalidInput,
-            CastleDocumentText::tr("“%1” is no text; open a castle file (*.castle.yaml)")
-                .arg(path));
+            Text::tr("“%1” is no text; open a castle file (*.castle.yaml)").arg(path));
     }
     if (!text->isValidUtf8()) {
         return failure(ErrorCode::InvalidInput,
-            CastleDocumentText::tr("“%1” is not a UTF-8 text; save it in UTF-8").arg(path));
+            Text::tr("“%1” is not a UTF-8 text; save it in UTF-8").arg(path));
     }
     CastleDocument document = fromText(*std::move(text), path);
     document.m_savedText = document.m_text;
@@ -213,8 +206,7 @@ Result<void> CastleDocument::apply(const DocumentEdit &edit)
         && edit.range.end <= m_text.size();
     if (!isInside || m_text.sliced(edit.range.start, edit.range.size()) != edit.oldText) {
         return failure(ErrorCode::Conflict,
-            CastleDocumentText::tr("The text has changed since “%1”; that step cannot be done")
-                .arg(edit.name));
+            Text::tr("The text has changed since “%1”; that step cannot be done").arg(edit.name));
     }
     m_text = edit.applied(m_text);
     parse();
@@ -232,27 +224,22 @@ Result<void> CastleDocument::save(const QString &path)
         const Result<QByteArray> current = readFile(path);
         if (current && *current != *m_savedText) {
             return failure(ErrorCode::Conflict,
-                CastleDocumentText::tr("“%1” was changed by another program; open it again")
-                    .arg(path));
+                Text::tr("“%1” was changed by another program; open it again").arg(path));
         }
     }
     QSaveFile file(path);
     if (const QFileInfo folder(QFileInfo(path).absolutePath()); !folder.isDir()) {
         return failure(ErrorCode::NotFound,
-            CastleDocumentText::tr("There is no folder “%1”; make it, or save elsewhere")
-                .arg(folder.filePath()));
+            Text::tr("There is no folder “%1”; make it, or save elsewhere").arg(folder.filePath()));
     }
     if (!file.open(QIODevice::WriteOnly)) {
         return failure(ErrorCode::PermissionDenied,
-            CastleDocumentText::tr("“%1” cannot be written; check the permissions of its folder")
-                .arg(path),
+            Text::tr("“%1” cannot be written; check the permissions of its folder").arg(path),
             file.errorString());
     }
     if (file.write(m_text) != m_text.size() || !file.commit()) {
         return failure(ErrorCode::Unexpected,
-            CastleDocumentText::tr(
-                "“%1” was not saved and is as it was; check the space on its disk")
-                .arg(path),
+            Text::tr("“%1” was not saved and is as it was; check the space on its disk").arg(path),
             file.errorString());
     }
     m_fileName = path;

@@ -2,21 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/documentedit.h"
 
+#include "model/base/text.h"
 #include "model/document/editplaces.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 #include "model/yaml/yamlscalar.h"
 
-#include <QCoreApplication>
-
 namespace castello {
 
 namespace {
-
-struct DocumentEditText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::DocumentEdit)
-};
 
 Result<YamlValue> readAll(const QByteArray &text)
 {
@@ -24,7 +18,7 @@ Result<YamlValue> readAll(const QByteArray &text)
     if (!value) {
         const YamlError &error = value.error();
         return failure(ErrorCode::InvalidInput,
-            DocumentEditText::tr("Line %1, column %2: %3")
+            Text::tr("Line %1, column %2: %3")
                 .arg(error.position.line)
                 .arg(error.position.column)
                 .arg(error.message));
@@ -37,13 +31,11 @@ Result<YamlValue> readValue(const QByteArray &text)
 {
     if (text.trimmed().isEmpty() || text.contains('\n') || text.contains('\r')) {
         return failure(ErrorCode::InvalidInput,
-            DocumentEditText::tr(
-                "The new value must be YAML on one line, for example 4 or [a, b]"));
+            Text::tr("The new value must be YAML on one line, for example 4 or [a, b]"));
     }
     Result<YamlValue> value = readAll(text);
-    return value
-        ? value
-        : std::unexpected(std::move(value).error().within(DocumentEditText::tr("the new value")));
+    return value ? value
+                 : std::unexpected(std::move(value).error().within(Text::tr("the new value")));
 }
 
 /// The first candidate that means exactly the intended document.
@@ -63,8 +55,7 @@ Result<DocumentEdit> firstThatMeans(const YamlValue &intended,
         }
     }
     return failure(ErrorCode::Conflict,
-        DocumentEditText::tr(
-            "“%1” cannot be changed without touching something else; edit the text by hand")
+        Text::tr("“%1” cannot be changed without touching something else; edit the text by hand")
             .arg(path));
 }
 
@@ -105,7 +96,7 @@ Result<DocumentEdit> editToSet(
     }
     Result<DocumentEdit> edit = firstThatMeans(*intended, text, joinYamlPath(path), candidates);
     if (edit) {
-        edit->name = DocumentEditText::tr("Set %1").arg(joinYamlPath(path));
+        edit->name = Text::tr("Set %1").arg(joinYamlPath(path));
     }
     return edit;
 }
@@ -128,7 +119,7 @@ Result<DocumentEdit> editToRemove(const QByteArray &text, const QStringList &pat
     Result<DocumentEdit> edit
         = firstThatMeans(*intended, text, joinYamlPath(path), {places.remove(path)});
     if (edit) {
-        edit->name = DocumentEditText::tr("Remove %1").arg(joinYamlPath(path));
+        edit->name = Text::tr("Remove %1").arg(joinYamlPath(path));
     }
     return edit;
 }
@@ -151,8 +142,8 @@ Result<DocumentEdit> editToRename(
     }
     if (!value || parent->find(newKey)) {
         return failure(value ? ErrorCode::Conflict : ErrorCode::InvalidInput,
-            value ? DocumentEditText::tr("There is a “%1” already; choose another name").arg(newKey)
-                  : DocumentEditText::tr("There is no “%1” in the text").arg(joinYamlPath(path)));
+            value ? Text::tr("There is a “%1” already; choose another name").arg(newKey)
+                  : Text::tr("There is no “%1” in the text").arg(joinYamlPath(path)));
     }
     const Result<YamlValue> intended
         = withoutYamlValue(*document, path).and_then([&](const YamlValue &without) {
@@ -165,7 +156,7 @@ Result<DocumentEdit> editToRename(
     Result<DocumentEdit> edit = firstThatMeans(
         *intended, text, joinYamlPath(path), {EditPlaces(text, *root).rename(path, newKey)});
     if (edit) {
-        edit->name = DocumentEditText::tr("Rename %1 to %2").arg(joinYamlPath(path), newKey);
+        edit->name = Text::tr("Rename %1 to %2").arg(joinYamlPath(path), newKey);
     }
     return edit;
 }

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/fieldchange.h"
 
+#include "model/base/text.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 #include "model/yaml/yamlscalar.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -16,11 +16,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct FieldChangeText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FieldChange)
-};
 
 const YamlValue *valueAt(const YamlValue &document, const QString &path)
 {
@@ -124,7 +119,7 @@ QString shownValue(const SchemaField &field, const QString &text)
 {
     constexpr qsizetype kLongest = 40;
     if (field.kind == FieldKind::Boolean) {
-        return text == u"true" ? FieldChangeText::tr("yes") : FieldChangeText::tr("no");
+        return text == u"true" ? Text::tr("yes") : Text::tr("no");
     }
     const auto choice = std::ranges::find(field.choices, text, &FieldChoice::value);
     const QString shown = choice == field.choices.cend() ? text : choice->title;
@@ -138,7 +133,7 @@ Result<void> checkForm(const SchemaField &field, const QString &text)
         return pair.match(text).hasMatch()
             ? Result<void>()
             : failure(ErrorCode::InvalidInput,
-                  FieldChangeText::tr("Write names with their values: name=value, name=value"));
+                  Text::tr("Write names with their values: name=value, name=value"));
     }
     const QRegularExpression form(field.pattern);
     if (field.kind != FieldKind::Text || field.pattern.isEmpty() || form.match(text).hasMatch()) {
@@ -146,8 +141,8 @@ Result<void> checkForm(const SchemaField &field, const QString &text)
     }
     return failure(ErrorCode::InvalidInput,
         field.examples.isEmpty()
-            ? FieldChangeText::tr("“%1” does not fit here. %2").arg(text, field.description)
-            : FieldChangeText::tr("“%1” does not fit here. Write it like %2.", "value, examples")
+            ? Text::tr("“%1” does not fit here. %2").arg(text, field.description)
+            : Text::tr("“%1” does not fit here. Write it like %2.", "value, examples")
                   .arg(text, field.examples.join(u", "_s)));
 }
 
@@ -173,7 +168,7 @@ Result<void> tryOut(
     if (std::ranges::count_if(changed.diagnostics(), isClearSecret)
         > std::ranges::count_if(document.diagnostics(), isClearSecret)) {
         return failure(ErrorCode::InvalidInput,
-            FieldChangeText::tr("That looks like a secret; secrets never stand in a castle file"));
+            Text::tr("That looks like a secret; secrets never stand in a castle file"));
     }
     for (const Diagnostic &finding : changed.diagnostics()) {
         if (!changed.castle() && finding.severity == Severity::Error
@@ -231,13 +226,13 @@ Result<DocumentChange> changeField(
 {
     if (!document.value()) {
         return failure(ErrorCode::Conflict,
-            FieldChangeText::tr("The text cannot be read now; correct it in the text view first"));
+            Text::tr("The text cannot be read now; correct it in the text view first"));
     }
     const SchemaField &field = target.field;
     const QString typed = text.trimmed();
     if (typed.isEmpty()) {
         if (field.isRequired && field.kind != FieldKind::List) {
-            return failure(ErrorCode::InvalidInput, FieldChangeText::tr("This must not be empty"));
+            return failure(ErrorCode::InvalidInput, Text::tr("This must not be empty"));
         }
         if (!field.isRequired) {
             return resetField(document, target);
@@ -246,7 +241,7 @@ Result<DocumentChange> changeField(
     if (const auto fits = checkForm(field, typed); !fits) {
         return std::unexpected(fits.error());
     }
-    DocumentChange change {FieldChangeText::tr("Set %1 of %2 to %3", "undo")
+    DocumentChange change {Text::tr("Set %1 of %2 to %3", "undo")
                                .arg(lowered(field.title), target.owner, shownValue(field, typed)),
         {}};
     for (const QString &path : target.paths) {
@@ -263,9 +258,8 @@ Result<DocumentChange> changeField(
 
 Result<DocumentChange> resetField(const CastleDocument &document, const FieldTarget &target)
 {
-    DocumentChange change {FieldChangeText::tr("Reset %1 of %2", "undo")
-                               .arg(lowered(target.field.title), target.owner),
-        {}};
+    DocumentChange change {
+        Text::tr("Reset %1 of %2", "undo").arg(lowered(target.field.title), target.owner), {}};
     for (const QString &path : target.paths) {
         if (document.value() && valueAt(*document.value(), path)) {
             change.edits.append({path, {}});

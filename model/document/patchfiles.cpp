@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/patchfiles.h"
 
+#include "model/base/text.h"
 #include "model/validate/clearsecrets.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -19,12 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct PatchFileText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::PatchFile)
-};
-
-constexpr qint64 kMaximumBytes = 1024 * 1024;
+constexpr qint64 kLargestPatch = 1024 * 1024;
 
 /// The patches of one place of the document.
 struct PatchList
@@ -52,23 +47,23 @@ QString read(TalosPatch &patch, const QString &path, QList<Diagnostic> &secrets)
 {
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) {
-        return PatchFileText::tr("There is no patch “%1” beside the castle that could be read")
+        return Text::tr("There is no patch “%1” beside the castle that could be read")
             .arg(patch.file);
     }
-    const QByteArray text = file.read(kMaximumBytes + 1);
-    if (text.size() > kMaximumBytes) {
-        return PatchFileText::tr("“%1” is larger than 1 MiB; that is no patch").arg(patch.file);
+    const QByteArray text = file.read(kLargestPatch + 1);
+    if (text.size() > kLargestPatch) {
+        return Text::tr("“%1” is larger than 1 MiB; that is no patch").arg(patch.file);
     }
     secrets = findClearSecrets(text);
     const auto documents = readYamlDocuments(text);
     if (!documents) {
-        return PatchFileText::tr("“%1” is no YAML: line %2: %3")
+        return Text::tr("“%1” is no YAML: line %2: %3")
             .arg(patch.file)
             .arg(documents.error().position.line)
             .arg(documents.error().message);
     }
     if (documents->isEmpty() || !std::ranges::all_of(*documents, &YamlValue::isMapping)) {
-        return PatchFileText::tr("“%1” is no part of a Talos machine config").arg(patch.file);
+        return Text::tr("“%1” is no part of a Talos machine config").arg(patch.file);
     }
     patch.documents = *documents;
     return {};
@@ -97,7 +92,7 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
             };
             if (fileName.isEmpty()) {
                 report("patch-file",
-                    PatchFileText::tr("Save the castle first: “%1” is looked for beside it")
+                    Text::tr("Save the castle first: “%1” is looked for beside it")
                         .arg(patch.file));
                 continue;
             }
@@ -108,8 +103,7 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
             }
             if (!secrets.isEmpty()) {
                 report("secret-in-clear",
-                    PatchFileText::tr(
-                        "Line %1 of “%2” seems to hold a secret in clear; take it out")
+                    Text::tr("Line %1 of “%2” seems to hold a secret in clear; take it out")
                         .arg(secrets.first().position.line)
                         .arg(patch.file));
             }

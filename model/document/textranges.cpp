@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/textranges.h"
 
+#include "model/base/text.h"
 #include "model/yaml/sourcetext.h"
-
-#include <QCoreApplication>
 
 #include <yaml.h>
 
@@ -14,17 +13,12 @@ namespace castello {
 
 namespace {
 
-struct TextRangesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::TextRanges)
-};
-
 constexpr int kMaximumDepth = 200;
 
 std::unexpected<Error> refused(const QString &reason)
 {
     return failure(ErrorCode::InvalidInput,
-        TextRangesText::tr("The text cannot be edited piece by piece; edit it by hand"),
+        Text::tr("The text cannot be edited piece by piece; edit it by hand"),
         reason);
 }
 
@@ -149,7 +143,7 @@ TextPart RangeReader::scalar(const Event &event) const
 Result<TextPart> RangeReader::readValue(const Event &event)
 {
     if (m_depth >= kMaximumDepth) {
-        return refused(TextRangesText::tr("It is nested too deeply"));
+        return refused(Text::tr("It is nested too deeply"));
     }
     switch (event->type) {
     case YAML_SCALAR_EVENT:
@@ -221,7 +215,7 @@ Result<TextPart> RangeReader::readMapping(const Event &start)
             return part;
         }
         if (key->type != YAML_SCALAR_EVENT) {
-            return refused(TextRangesText::tr("A key is no text"));
+            return refused(Text::tr("A key is no text"));
         }
         Result<TextPart> value = readNext();
         if (!value) {

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/edit/alterations.h"
 
+#include "model/base/text.h"
 #include "model/castle/addressuse.h"
 #include "model/castle/groupnetworks.h"
 #include "model/edit/freeplaces.h"
 #include "model/providers/providerkind.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -16,11 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Gestures)
-};
 
 constexpr int kUsualCount = 3; ///< etcd bears the loss of one
 constexpr Mebibytes kUsualLonghornDisk = Mebibytes::fromGibibytes(100);

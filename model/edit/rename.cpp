@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/edit/rename.h"
 
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlscalar.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -17,11 +17,6 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-struct RenameText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Rename)
-};
-
 QString yamlName(const QString &name)
 {
     return canBePlainYaml(name) ? name : quotedYaml(name);
@@ -29,8 +24,8 @@ QString yamlName(const QString &name)
 
 std::unexpected<Error> taken(const QString &name)
 {
-    return failure(ErrorCode::Conflict,
-        RenameText::tr("There is a “%1” already; choose another name").arg(name));
+    return failure(
+        ErrorCode::Conflict, Text::tr("There is a “%1” already; choose another name").arg(name));
 }
 
 /// Every place that names a host: `replace` gives the new reference, or nothing to leave it.
@@ -75,7 +70,7 @@ Result<Addition> renameGroup(const Castle &castle, const QString &key, const QSt
     }
     edits.append({path, {}, name});
     return Addition {
-        {RenameText::tr("Rename group %1 to %2", "undo").arg(key, name), edits}, groupPath(name)};
+        {Text::tr("Rename group %1 to %2", "undo").arg(key, name), edits}, groupPath(name)};
 }
 
 /// Cards are numbered by the order of the networks' names, and hardware addresses by the cards.
@@ -100,10 +95,9 @@ Result<Addition> renameNetwork(const Castle &castle, const QString &key, const Q
     }
     if (!keepsCards(castle, key, name)) {
         return failure(ErrorCode::Conflict,
-            RenameText::tr(
-                "“%1” would come at another place among the networks of a group, and give "
-                "its machines other hardware addresses; choose a name that keeps the "
-                "alphabetical order")
+            Text::tr("“%1” would come at another place among the networks of a group, and give "
+                     "its machines other hardware addresses; choose a name that keeps the "
+                     "alphabetical order")
                 .arg(name));
     }
     QList<PathEdit> edits;
@@ -119,8 +113,8 @@ Result<Addition> renameNetwork(const Castle &castle, const QString &key, const Q
         }
     }
     edits.append({networkPath(key), {}, name});
-    return Addition {{RenameText::tr("Rename network %1 to %2", "undo").arg(key, name), edits},
-        networkPath(name)};
+    return Addition {
+        {Text::tr("Rename network %1 to %2", "undo").arg(key, name), edits}, networkPath(name)};
 }
 
 Result<Addition> renameApp(const Castle &castle, const QString &key, const QString &name)
@@ -128,7 +122,7 @@ Result<Addition> renameApp(const Castle &castle, const QString &key, const QStri
     if (castle.apps.contains(name)) {
         return taken(name);
     }
-    return Addition {{RenameText::tr("Rename application %1 to %2", "undo").arg(key, name),
+    return Addition {{Text::tr("Rename application %1 to %2", "undo").arg(key, name),
                          {{appPath(key), {}, name}}},
         appPath(name)};
 }
@@ -142,8 +136,8 @@ Result<Addition> renameProvider(const Castle &castle, const QString &key, const 
         return host.provider == key ? std::optional(HostRef {name, host.host}) : std::nullopt;
     });
     edits.append({providerPath(key), {}, name});
-    return Addition {{RenameText::tr("Rename provider %1 to %2", "undo").arg(key, name), edits},
-        providerPath(name)};
+    return Addition {
+        {Text::tr("Rename provider %1 to %2", "undo").arg(key, name), edits}, providerPath(name)};
 }
 
 Result<Addition> renameHost(const Castle &castle, const HostRef &host, const QString &name)
@@ -160,8 +154,8 @@ Result<Addition> renameHost(const Castle &castle, const HostRef &host, const QSt
         edits.append(
             {u"%1.hosts.%2"_s.arg(providerPath(host.provider)).arg(listed), yamlName(name)});
     }
-    return Addition {{RenameText::tr("Rename host %1 to %2", "undo").arg(host.host, name), edits},
-        hostPath(renamed)};
+    return Addition {
+        {Text::tr("Rename host %1 to %2", "undo").arg(host.host, name), edits}, hostPath(renamed)};
 }
 
 } // namespace
@@ -181,7 +175,7 @@ Result<Addition> renameItem(const Castle &castle, const QString &path, const QSt
     if (isHost ? name.isEmpty() || name.contains(u'/') || name.contains(u' ')
                : !label.match(name).hasMatch()) {
         return failure(ErrorCode::InvalidInput,
-            RenameText::tr("“%1” is no name; write small letters, digits and dashes").arg(name));
+            Text::tr("“%1” is no name; write small letters, digits and dashes").arg(name));
     }
     if (isHost) {
         return renameHost(castle, *hostAt(path), name);
@@ -198,7 +192,7 @@ Result<Addition> renameItem(const Castle &castle, const QString &path, const QSt
     if (kind == ItemKind::App && castle.apps.contains(key)) {
         return renameApp(castle, key, name);
     }
-    return failure(ErrorCode::InvalidInput, RenameText::tr("This item has no name of its own"));
+    return failure(ErrorCode::InvalidInput, Text::tr("This item has no name of its own"));
 }
 
 } // namespace castello

@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/changesteps.h"
 
+#include "model/base/text.h"
 #include "model/generate/storagemachines.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 bool isConfig(const Difference &difference)
 {

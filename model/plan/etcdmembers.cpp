@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/etcdmembers.h"
 
+#include "model/base/text.h"
 #include "model/plan/drift.h"
 #include "model/plan/removalsteps.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -14,11 +13,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 /// Whether some VM of ours, wanted or not, bears the name, or shall.
 bool hasMachine(const PlanDraft &draft, const QString &name)

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/gitopssteps.h"
 
+#include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/storagemachines.h"
 
-#include <QCoreApplication>
 #include <QSet>
 
 #include <algorithm>
@@ -15,11 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 /// The steps that no other waits for.
 QList<StepId> lastSteps(const Plan &plan)

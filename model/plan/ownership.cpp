@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/ownership.h"
 
+#include "model/base/text.h"
 #include "model/plan/hiddenvm.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -13,11 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Ownership)
-};
 
 /// One VM with what it carries of ours.
 struct Candidate

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/plan.h"
 
+#include "model/base/text.h"
+
 #include <QCoreApplication>
 #include <QSet>
 
@@ -12,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Title
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Step)
-};
 
 std::unexpected<Error> mistake(const QString &detail)
 {
@@ -102,10 +99,10 @@ QString title(const Step &step)
 {
     const auto text = [&step] {
         if (step.kind == StepKind::EnsureImage && step.image == ImagePath::Iso) {
-            return Title::tr("Put the ISO on %1");
+            return Text::tr("Put the ISO on %1");
         }
         if (step.kind == StepKind::CreateVm && !step.original.isEmpty()) {
-            return Title::tr("Clone VM %1 from template %2").arg(u"%1"_s, step.original);
+            return Text::tr("Clone VM %1 from template %2").arg(u"%1"_s, step.original);
         }
         return QCoreApplication::translate("castello::Step", rowOf(step.kind).title);
     };

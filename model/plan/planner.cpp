@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/planner.h"
 
+#include "model/base/text.h"
 #include "model/plan/changesteps.h"
 #include "model/plan/clustersteps.h"
 #include "model/plan/etcdmembers.h"
@@ -13,7 +14,6 @@
 #include "model/plan/removalsteps.h"
 #include "model/plan/versionchecks.h"
 
-#include <QCoreApplication>
 #include <QSet>
 
 #include <algorithm>
@@ -21,11 +21,6 @@
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 Result<void> requireControlPlane(const PlanDraft &draft)
 {

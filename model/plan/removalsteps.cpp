@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/removalsteps.h"
 
+#include "model/base/text.h"
 #include "model/generate/storagemachines.h"
 #include "model/plan/drift.h"
 #include "model/plan/etcdmembers.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 // Another machine that stays bears the name: then the Kubernetes node is that machine's.
 bool isNameOfAnother(const PlanDraft &draft, const MachineId &going, const QString &name)

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/versionchecks.h"
 
+#include "model/base/text.h"
 #include "model/generate/talos/schematic.h"
 
-#include <QCoreApplication>
 #include <QVersionNumber>
 
 #include <algorithm>
@@ -14,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 /// Both as `v1.36.2`.
 bool isOlder(const QString &version, const QString &other)

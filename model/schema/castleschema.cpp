@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/schema/castleschema.h"
 
+#include "model/base/text.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QHash>
 
 #include <algorithm>
@@ -14,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct CastleSchemaText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleSchema)
-};
 
 QStringList texts(const YamlValue *list)
 {
@@ -48,7 +43,7 @@ Result<CastleSchema> CastleSchema::parse(QByteArrayView json, const QString &lan
     auto root = readYaml(json);
     if (!root || !root->isMapping()) {
         return failure(ErrorCode::InvalidInput,
-            CastleSchemaText::tr("The castle's schema cannot be read; install Castello again"),
+            Text::tr("The castle's schema cannot be read; install Castello again"),
             root ? QString() : root.error().message);
     }
     CastleSchema schema;

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/castle/addressuse.h"
 #include "model/castle/groupnetworks.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -14,11 +13,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct AddressRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 bool isWithin(const AddressRange &range, const Cidr &cidr)
 {
@@ -44,18 +38,17 @@ void checkGateways(const Castle &castle, Findings &findings)
         if (network.gateway && (isEdge || !network.cidr.contains(*network.gateway))) {
             findings.error("gateway-outside",
                 path + QStringList {u"gateway"_s},
-                AddressRulesText::tr("The gateway %1 is no address for a machine in %2")
+                Text::tr("The gateway %1 is no address for a machine in %2")
                     .arg(network.gateway->toString(), network.cidr.toString()),
-                AddressRulesText::tr("Write the address of your router in this network, or correct "
-                                     "the network itself."));
+                Text::tr("Write the address of your router in this network, or correct "
+                         "the network itself."));
         }
         if (network.dhcpRange && !isWithin(*network.dhcpRange, network.cidr)) {
             findings.error("dhcp-outside",
                 path + QStringList {u"dhcpRange"_s},
-                AddressRulesText::tr("The DHCP range is not inside %1")
-                    .arg(network.cidr.toString()),
-                AddressRulesText::tr("Write the range that your router gives out in this network, "
-                                     "or nothing when none does."));
+                Text::tr("The DHCP range is not inside %1").arg(network.cidr.toString()),
+                Text::tr("Write the range that your router gives out in this network, "
+                         "or nothing when none does."));
         }
     }
 }
@@ -85,7 +78,7 @@ void checkSubnets(const Castle &castle, Findings &findings)
             if (subnets.at(i).cidr.overlaps(other.cidr)) {
                 findings.error("subnets-overlap",
                     subnets.at(i).path,
-                    AddressRulesText::tr("%1 overlaps %2 of “%3”; take another network")
+                    Text::tr("%1 overlaps %2 of “%3”; take another network")
                         .arg(subnets.at(i).cidr.toString(),
                             other.cidr.toString(),
                             other.path.join(u'.')));
@@ -100,7 +93,7 @@ void checkGroupAddresses(const Castle &castle, Findings &findings)
         if (group.addresses.isEmpty()) {
             findings.error("addresses-missing",
                 {u"groups"_s, group.key, u"addresses"_s},
-                AddressRulesText::tr("“%1” is on no network; write a range of addresses for one")
+                Text::tr("“%1” is on no network; write a range of addresses for one")
                     .arg(group.key),
                 {},
                 quickfix::connectGroup(castle, group.key));
@@ -111,22 +104,21 @@ void checkGroupAddresses(const Castle &castle, Findings &findings)
             if (network == castle.networks.cend()) {
                 findings.error("network-unknown",
                     path,
-                    AddressRulesText::tr("There is no network “%1”; known are: %2")
+                    Text::tr("There is no network “%1”; known are: %2")
                         .arg(key, castle.networks.keys().join(u", "_s)));
                 continue;
             }
             if (!isWithin(range, network->cidr)) {
                 findings.error("address-outside",
                     path,
-                    AddressRulesText::tr("%1 is not inside %2")
-                        .arg(range.toString(), network->cidr.toString()),
+                    Text::tr("%1 is not inside %2").arg(range.toString(), network->cidr.toString()),
                     {},
                     quickfix::takeFreeAddresses(castle, group.key, key));
             }
             if (range.size() < quint64(group.count)) {
                 findings.error("addresses-too-few",
                     path,
-                    AddressRulesText::tr("%1 is too small for %n machine(s)", nullptr, group.count)
+                    Text::tr("%1 is too small for %n machine(s)", nullptr, group.count)
                         .arg(range.toString()),
                     {},
                     quickfix::takeFreeAddresses(castle, group.key, key));
@@ -148,11 +140,11 @@ void checkAddressOverlaps(const Castle &castle, Findings &findings)
             }
             findings.error("address-duplicate",
                 one.path,
-                AddressRulesText::tr("%1 is in %2 and in %3; an address can have one use only")
+                Text::tr("%1 is in %2 and in %3; an address can have one use only")
                     .arg(std::max(one.range.first(), other.range.first()).toString(),
                         one.what,
                         other.what),
-                AddressRulesText::tr("Take other addresses in “%1” or in “%2”.")
+                Text::tr("Take other addresses in “%1” or in “%2”.")
                     .arg(one.path.join(u'.'), other.path.join(u'.')),
                 quickfix::moveAway(castle, one));
         }
@@ -166,7 +158,7 @@ void checkEndpoint(const Castle &castle, Findings &findings)
     if (endpoint == Endpoint()) {
         findings.error("endpoint-missing",
             path,
-            AddressRulesText::tr("Kubernetes has no address yet; give it a virtual one (vip)"),
+            Text::tr("Kubernetes has no address yet; give it a virtual one (vip)"),
             {},
             quickfix::addEndpoint(castle));
     }
@@ -174,13 +166,13 @@ void checkEndpoint(const Castle &castle, Findings &findings)
     if (!balancer.isEmpty() && !isDnsName(balancer) && !IpAddress::parse(balancer)) {
         findings.error("endpoint-name",
             path + QStringList {u"loadBalancer"_s},
-            AddressRulesText::tr("“%1” is no host name").arg(balancer),
-            AddressRulesText::tr("Write it without https:// and without a port."));
+            Text::tr("“%1” is no host name").arg(balancer),
+            Text::tr("Write it without https:// and without a port."));
     }
     if (endpoint.vip && networkOf(castle, *endpoint.vip).isEmpty()) {
         findings.error("endpoint-outside",
             path + QStringList {u"vip"_s},
-            AddressRulesText::tr("The virtual address %1 is in none of the networks")
+            Text::tr("The virtual address %1 is in none of the networks")
                 .arg(endpoint.vip->toString()),
             {},
             quickfix::addEndpoint(castle));
@@ -202,9 +194,8 @@ void checkEndpoint(const Castle &castle, Findings &findings)
     if (controlPlanes.size() != 1 || controlPlanes.first() != *endpoint.address) {
         findings.error("endpoint-address",
             path + QStringList {u"address"_s},
-            AddressRulesText::tr(
-                "An endpoint address must be that of the only control plane; with several, "
-                "write vip"),
+            Text::tr("An endpoint address must be that of the only control plane; with several, "
+                     "write vip"),
             {},
             quickfix::addEndpoint(castle));
     }
@@ -227,12 +218,11 @@ void checkWaysOut(const Castle &castle, Findings &findings)
         if (ways.size() > 1 && !hasEndpoint) {
             findings.error("network-ambiguous",
                 {u"groups"_s, group.key, u"addresses"_s},
-                AddressRulesText::tr(
-                    "“%1” is on %2, and each has a gateway; leave it to the one on "
-                    "which the machines are to talk to each other")
+                Text::tr("“%1” is on %2, and each has a gateway; leave it to the one on "
+                         "which the machines are to talk to each other")
                     .arg(group.key, ways.join(u", "_s)),
-                AddressRulesText::tr("The cluster's endpoint is an address in none of them, or a "
-                                     "name, so it does not tell which one that is."));
+                Text::tr("The cluster's endpoint is an address in none of them, or a "
+                         "name, so it does not tell which one that is."));
         }
     }
 }
@@ -246,19 +236,18 @@ void checkLoadBalancerPool(const Castle &castle, Findings &findings)
         if (!isInside) {
             findings.error("pool-outside",
                 {u"components"_s, u"metallb"_s, u"pool"_s},
-                AddressRulesText::tr("The pool %1 is in none of the networks")
-                    .arg(metallb->pool.toString()),
-                AddressRulesText::tr("Take addresses of a network of the castle that nothing else "
-                                     "uses, machines and DHCP included."));
+                Text::tr("The pool %1 is in none of the networks").arg(metallb->pool.toString()),
+                Text::tr("Take addresses of a network of the castle that nothing else "
+                         "uses, machines and DHCP included."));
         }
     }
     const auto &traefik = castle.components.traefik;
     if (metallb && traefik && traefik->address && !metallb->pool.contains(*traefik->address)) {
         findings.error("traefik-address",
             {u"components"_s, u"traefik"_s, u"address"_s},
-            AddressRulesText::tr("%1 is not in the load balancer's pool (components.metallb.pool)")
+            Text::tr("%1 is not in the load balancer's pool (components.metallb.pool)")
                 .arg(traefik->address->toString()),
-            AddressRulesText::tr("Take an address of the pool."),
+            Text::tr("Take an address of the pool."),
             quickfix::write(
                 {u"components"_s, u"traefik"_s, u"address"_s}, metallb->pool.first().toString()));
     }

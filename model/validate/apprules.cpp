@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/edit/gestures.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello {
@@ -12,11 +12,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct AppRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// Namespaces that have other tenants.
 bool isTakenNamespace(const QString &name)
@@ -48,14 +43,13 @@ void checkImage(const QString &app, const QString &image, const QString &follow,
     if (!form.match(image).hasMatch()) {
         findings.error("app-image",
             path,
-            AppRulesText::tr("“%1” is no image").arg(image),
-            AppRulesText::tr("Write its registry, name and version: ghcr.io/tazlab/blog:1.4."));
+            Text::tr("“%1” is no image").arg(image),
+            Text::tr("Write its registry, name and version: ghcr.io/tazlab/blog:1.4."));
     } else if (follow.isEmpty() && !isPinned(image)) {
         findings.warning("app-image",
             path,
-            AppRulesText::tr("“%1” has no version, and may be another image at the next birth")
-                .arg(image),
-            AppRulesText::tr("Add the version: %1:1.4.").arg(image.section(u':', 0, 0)));
+            Text::tr("“%1” has no version, and may be another image at the next birth").arg(image),
+            Text::tr("Add the version: %1:1.4.").arg(image.section(u':', 0, 0)));
     }
 }
 
@@ -73,21 +67,20 @@ void checkFollow(const Castle &castle, const QString &app, Findings &findings)
     if (!form.match(follow).hasMatch()) {
         findings.error("app-follow",
             path,
-            AppRulesText::tr("Images cannot be tagged with the branch “%1”").arg(follow),
-            AppRulesText::tr("Take one of letters, digits, dots and dashes: main."));
+            Text::tr("Images cannot be tagged with the branch “%1”").arg(follow),
+            Text::tr("Take one of letters, digits, dots and dashes: main."));
     } else if (workloads && !workloads->remote.startsWith("ssh://"_L1)) {
         findings.error("app-follow",
             path,
-            AppRulesText::tr("Flux cannot write new versions to %1").arg(workloads->remote),
-            AppRulesText::tr(
-                "Write gitops.workloads.remote with ssh://: then the cluster has a key."));
+            Text::tr("Flux cannot write new versions to %1").arg(workloads->remote),
+            Text::tr("Write gitops.workloads.remote with ssh://: then the cluster has a key."));
     } else if (wanted.port != App().port && !isPinned(wanted.image)) {
         findings.error("app-follow",
             {u"apps"_s, app, u"image"_s},
-            AppRulesText::tr("Until there is an image, an empty web server runs, which answers on "
-                             "port %1 only")
+            Text::tr("Until there is an image, an empty web server runs, which answers on "
+                     "port %1 only")
                 .arg(App().port),
-            AppRulesText::tr("Give the image the version that is to run first."));
+            Text::tr("Give the image the version that is to run first."));
     }
 }
 
@@ -99,14 +92,14 @@ void checkName(const QString &name, Findings &findings)
     if (!isDnsLabel(name) || name.size() > kLongest || name.front().isDigit()) {
         findings.error("app-name",
             path,
-            AppRulesText::tr("“%1” cannot be the name of an application").arg(name),
-            AppRulesText::tr("Write up to %1 small letters, digits and dashes, a letter first.")
+            Text::tr("“%1” cannot be the name of an application").arg(name),
+            Text::tr("Write up to %1 small letters, digits and dashes, a letter first.")
                 .arg(kLongest));
     } else if (isTakenNamespace(name)) {
         findings.error("app-name",
             path,
-            AppRulesText::tr("“%1” is the namespace of something else").arg(name),
-            AppRulesText::tr("Give the application another name."));
+            Text::tr("“%1” is the namespace of something else").arg(name),
+            Text::tr("Give the application another name."));
     }
 }
 
@@ -128,8 +121,8 @@ void checkIngress(const Castle &castle, Findings &findings)
     if (castle.components.traefik && !castle.components.metallb) {
         findings.error("ingress-without-pool",
             {u"components"_s, u"traefik"_s},
-            AppRulesText::tr("Nothing gives the ingress an address, and it waits for one for ever"),
-            AppRulesText::tr("Write free addresses of a network as components.metallb.pool."),
+            Text::tr("Nothing gives the ingress an address, and it waits for one for ever"),
+            Text::tr("Write free addresses of a network as components.metallb.pool."),
             bringPool(castle));
     }
 }
@@ -148,20 +141,19 @@ void checkApps(const Castle &castle, Findings &findings)
         if (!isDnsName(app.host) || IpAddress::parse(app.host)) {
             findings.error("app-host",
                 host,
-                AppRulesText::tr("“%1” is no name on the web").arg(app.host),
-                AppRulesText::tr("Write a name, without https:// and without a path."));
+                Text::tr("“%1” is no name on the web").arg(app.host),
+                Text::tr("Write a name, without https:// and without a path."));
         } else if (hosts.contains(app.host)) {
             findings.error("app-host",
                 host,
-                AppRulesText::tr("%1 leads to “%2” already").arg(app.host, hosts.value(app.host)),
-                AppRulesText::tr("Give each application a name of its own on the web."));
+                Text::tr("%1 leads to “%2” already").arg(app.host, hosts.value(app.host)),
+                Text::tr("Give each application a name of its own on the web."));
         } else if (!castle.components.traefik) {
             findings.error("app-host",
                 host,
-                AppRulesText::tr("Nothing leads people to %1: the castle has no ingress")
-                    .arg(app.host),
-                AppRulesText::tr("Add components.traefik, and free addresses of a network as "
-                                 "components.metallb.pool."),
+                Text::tr("Nothing leads people to %1: the castle has no ingress").arg(app.host),
+                Text::tr("Add components.traefik, and free addresses of a network as "
+                         "components.metallb.pool."),
                 bring(castle, PaletteKind::Ingress));
         }
         hosts.insert(app.host, name);
@@ -172,14 +164,14 @@ void checkApps(const Castle &castle, Findings &findings)
     if (castle.apps.isEmpty() && hasComponents && !castle.gitops.workloads) {
         findings.warning("components-without-flux",
             {u"components"_s},
-            AppRulesText::tr("Nothing installs the components: the castle has no Flux"),
+            Text::tr("Nothing installs the components: the castle has no Flux"),
             {},
             bring(castle, PaletteKind::Flux));
     }
     if (!castle.apps.isEmpty() && !castle.gitops.workloads) {
         findings.error("flux-missing",
             {u"apps"_s},
-            AppRulesText::tr("Applications reach the cluster through Flux, which is not there"),
+            Text::tr("Applications reach the cluster through Flux, which is not there"),
             {},
             bring(castle, PaletteKind::Flux));
     }

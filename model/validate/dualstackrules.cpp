@@ -1,22 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/castle/groupnetworks.h"
 #include "model/castle/machine.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct DualStackText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 bool isIpv6(const Cidr &cidr)
 {
@@ -49,25 +43,24 @@ void checkNetworkIpv6(const Castle &castle, Findings &findings)
         if (network.ipv6 && !isPair) {
             findings.error("ipv6-network",
                 path + QStringList {u"ipv6"_s},
-                DualStackText::tr("%1 cannot be the IPv6 half of %2")
+                Text::tr("%1 cannot be the IPv6 half of %2")
                     .arg(network.ipv6->toString(), network.cidr.toString()),
-                DualStackText::tr("The network itself has IPv4 addresses, and this one is a /64 or "
-                                  "larger, for example fd00:1::/64."));
+                Text::tr("The network itself has IPv4 addresses, and this one is a /64 or "
+                         "larger, for example fd00:1::/64."));
         } else if (gateway && (!isPair || !network.ipv6->contains(*gateway))) {
             findings.error("gateway-outside",
                 gatewayPath,
-                DualStackText::tr("The gateway %1 is not in the network's IPv6 half")
+                Text::tr("The gateway %1 is not in the network's IPv6 half")
                     .arg(gateway->toString()),
-                DualStackText::tr("Write the address that your router has there, or nothing where "
-                                  "the router tells it by itself."));
+                Text::tr("Write the address that your router has there, or nothing where "
+                         "the router tells it by itself."));
         } else if (const QString owner = gateway ? ownerOf(castle, key, *gateway) : QString();
             !owner.isEmpty()) {
             findings.error("address-duplicate",
                 gatewayPath,
-                DualStackText::tr("%1 is the gateway, and %2 gets it, too")
-                    .arg(gateway->toString(), owner),
-                DualStackText::tr("The IPv6 addresses of machines end like their IPv4 ones: give "
-                                  "the group another range, or your router another address."));
+                Text::tr("%1 is the gateway, and %2 gets it, too").arg(gateway->toString(), owner),
+                Text::tr("The IPv6 addresses of machines end like their IPv4 ones: give "
+                         "the group another range, or your router another address."));
         }
     }
 }
@@ -82,10 +75,9 @@ void checkDualStack(const Castle &castle, Findings &findings)
         if (isIpv6(first) || !isIpv6(second)) {
             findings.error("ipv6-network",
                 {u"cluster"_s, key + u"Ipv6"_s},
-                DualStackText::tr("%1 cannot be the IPv6 half of %2")
+                Text::tr("%1 cannot be the IPv6 half of %2")
                     .arg(second.toString(), first.toString()),
-                DualStackText::tr(
-                    "cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.")
+                Text::tr("cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.")
                     .arg(key));
         }
     };
@@ -98,11 +90,11 @@ void checkDualStack(const Castle &castle, Findings &findings)
             const QStringList path {u"cluster"_s, u"dualStack"_s};
             findings.error("ipv6-missing",
                 path,
-                DualStackText::tr("Pods are to have IPv6 addresses, and the machines of “%1” have "
-                                  "none")
+                Text::tr("Pods are to have IPv6 addresses, and the machines of “%1” have "
+                         "none")
                     .arg(group.key),
-                DualStackText::tr("Write an IPv6 network in networks.%1.ipv6.").arg(key),
-                quickfix::remove(path, DualStackText::tr("Give pods IPv4 addresses only")));
+                Text::tr("Write an IPv6 network in networks.%1.ipv6.").arg(key),
+                quickfix::remove(path, Text::tr("Give pods IPv4 addresses only")));
         }
     }
 }

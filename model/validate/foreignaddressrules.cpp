@@ -2,22 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/validate/foreignaddressrules.h"
 
+#include "model/base/text.h"
 #include "model/castle/addressuse.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct ForeignAddressRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// Whether the castle gives these addresses away. Networks and a load balancer of one's own are
 /// others' as well, and one server may be several of them.
@@ -78,15 +72,13 @@ QString summaryOf(Clash clash, const AddressUse &use, const ForeignAddress &thei
     const auto text = [clash] {
         switch (clash) {
         case Clash::Certain:
-            return ForeignAddressRulesText::tr(
+            return Text::tr(
                 "%1 belongs to %2, and %3 has it, too; an address can have one use only");
         case Clash::Perhaps:
-            return ForeignAddressRulesText::tr(
-                "%1 belongs to %2, and %3 has it, too; that is right "
-                "only where this server runs on the cluster");
+            return Text::tr("%1 belongs to %2, and %3 has it, too; that is right "
+                            "only where this server runs on the cluster");
         case Clash::Later:
-            return ForeignAddressRulesText::tr(
-                "%1 belongs to %2, and %3 reaches over it; no machine has it yet");
+            return Text::tr("%1 belongs to %2, and %3 reaches over it; no machine has it yet");
         }
         Q_UNREACHABLE_RETURN(QString());
     };
@@ -96,10 +88,9 @@ QString summaryOf(Clash clash, const AddressUse &use, const ForeignAddress &thei
 QString remedyOf(const AddressUse &use, const ForeignAddress &theirs)
 {
     const QString ours = use.path.join(u'.');
-    return theirs.path.isEmpty()
-        ? ForeignAddressRulesText::tr("Take other addresses in “%1”.").arg(ours)
-        : ForeignAddressRulesText::tr("Take other addresses in “%1”, or correct “%2”.")
-              .arg(ours, theirs.path.join(u'.'));
+    return theirs.path.isEmpty() ? Text::tr("Take other addresses in “%1”.").arg(ours)
+                                 : Text::tr("Take other addresses in “%1”, or correct “%2”.")
+                                       .arg(ours, theirs.path.join(u'.'));
 }
 
 } // namespace

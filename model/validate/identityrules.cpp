@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/edit/alterations.h"
 #include "model/validate/rules.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QRegularExpression>
 #include <QSet>
@@ -16,11 +16,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct IdentityRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 constexpr qsizetype kLongestLabel = 63; ///< RFC 1123
 constexpr qsizetype kLongestOrdinal = 4; ///< `-500`
@@ -43,31 +38,30 @@ void checkRemote(const QString &key, const GitRepository &repository, Findings &
     if (hasSecret) { // which would be written into Git with it
         findings.error("git-remote",
             {u"gitops"_s, key, u"remote"_s},
-            IdentityRulesText::tr("This remote holds a password or token, for everybody to read"),
-            IdentityRulesText::tr("Take it out, revoke it, and keep a new one with “castello "
-                                  "secret set NAME”; credentials names it."));
+            Text::tr("This remote holds a password or token, for everybody to read"),
+            Text::tr("Take it out, revoke it, and keep a new one with “castello "
+                     "secret set NAME”; credentials names it."));
         return;
     }
     if (form.match(repository.remote).hasMatch()) {
         if (repository.remote.contains(kExampleGitHost)) {
             findings.warning("git-remote-example",
                 {u"gitops"_s, key, u"remote"_s},
-                IdentityRulesText::tr("This remote is an example; write your repository's"));
+                Text::tr("This remote is an example; write your repository's"));
         }
         return;
     }
     const QString corrected = sshFormOf(repository.remote);
     std::optional<DocumentChange> fix;
     if (!corrected.isEmpty()) {
-        fix = DocumentChange {IdentityRulesText::tr("Write %1").arg(corrected),
-            {{u"gitops.%1.remote"_s.arg(key), corrected}}};
+        fix = DocumentChange {
+            Text::tr("Write %1").arg(corrected), {{u"gitops.%1.remote"_s.arg(key), corrected}}};
     }
     findings.error("git-remote",
         {u"gitops"_s, key, u"remote"_s},
         corrected.isEmpty()
-            ? IdentityRulesText::tr(
-                  "Flux does not reach this remote; write an address with ssh:// or https://")
-            : IdentityRulesText::tr("Flux needs the remote as an address: write %1").arg(corrected),
+            ? Text::tr("Flux does not reach this remote; write an address with ssh:// or https://")
+            : Text::tr("Flux needs the remote as an address: write %1").arg(corrected),
         {},
         fix);
 }
@@ -79,8 +73,8 @@ void checkGitFolder(const QString &path, Findings &findings)
         && (clean.startsWith(u'/') || clean == u"." || (clean + u'/').startsWith("../"_L1))) {
         findings.error("git-folder",
             {u"gitops"_s, u"workloads"_s, u"path"_s},
-            IdentityRulesText::tr("“%1” is no folder within the repository").arg(path),
-            IdentityRulesText::tr("Write the way to it from the repository's top: clusters/home."));
+            Text::tr("“%1” is no folder within the repository").arg(path),
+            Text::tr("Write the way to it from the repository's top: clusters/home."));
     }
 }
 
@@ -92,7 +86,7 @@ void checkRecipient(const QString &recipient, const QStringList &path, Findings 
     if (!form.match(recipient).hasMatch()) {
         findings.error("age-recipient",
             path,
-            IdentityRulesText::tr(
+            Text::tr(
                 "This is no age recipient; write one that begins with age1 and has 62 characters"));
     }
 }
@@ -113,20 +107,19 @@ bool isDnsName(QStringView text)
 
 void checkNames(const Castle &castle, Findings &findings)
 {
-    const QString rule = IdentityRulesText::tr(
-        "Write small letters, digits and dashes, with a letter or digit at both ends.");
+    const QString rule
+        = Text::tr("Write small letters, digits and dashes, with a letter or digit at both ends.");
     if (!isDnsLabel(castle.name)) {
         findings.error("name-form",
             {u"metadata"_s, u"name"_s},
-            IdentityRulesText::tr("“%1” cannot be the name of a castle").arg(castle.name),
+            Text::tr("“%1” cannot be the name of a castle").arg(castle.name),
             rule);
     }
     for (const Group &group : castle.groups) {
         if (!isDnsLabel(group.key) || group.key.size() + kLongestOrdinal > kLongestLabel) {
             findings.error("name-form",
                 {u"groups"_s, group.key},
-                IdentityRulesText::tr(
-                    "“%1” cannot be the name of a group: its machines are called after it")
+                Text::tr("“%1” cannot be the name of a group: its machines are called after it")
                     .arg(group.key),
                 rule);
         }
@@ -134,13 +127,13 @@ void checkNames(const Castle &castle, Findings &findings)
     if (!isDnsName(castle.cluster.dnsDomain)) {
         findings.error("name-form",
             {u"cluster"_s, u"dnsDomain"_s},
-            IdentityRulesText::tr("“%1” is not a domain").arg(castle.cluster.dnsDomain),
+            Text::tr("“%1” is not a domain").arg(castle.cluster.dnsDomain),
             rule);
     }
     if (!castle.cluster.endpoint.dns.isEmpty() && !isDnsName(castle.cluster.endpoint.dns)) {
         findings.error("name-form",
             {u"cluster"_s, u"endpoint"_s, u"dns"_s},
-            IdentityRulesText::tr("“%1” is not a host name").arg(castle.cluster.endpoint.dns),
+            Text::tr("“%1” is not a host name").arg(castle.cluster.endpoint.dns),
             rule);
     }
 }
@@ -152,10 +145,9 @@ void checkGroupIds(const Castle &castle, Findings &findings)
         if (seen.contains(group.id)) {
             findings.error("group-id-duplicate",
                 {u"groups"_s, group.key},
-                IdentityRulesText::tr(
-                    "Another group has the id “%1” already; machines would be mixed up")
+                Text::tr("Another group has the id “%1” already; machines would be mixed up")
                     .arg(group.id),
-                IdentityRulesText::tr("Give the group that was never deployed another id."));
+                Text::tr("Give the group that was never deployed another id."));
         }
         seen.insert(group.id);
     }
@@ -183,13 +175,12 @@ void checkEmail(const Castle &castle, Findings &findings)
     if (!form.match(certManager->email).hasMatch()) {
         findings.error("certificate-email",
             path,
-            IdentityRulesText::tr("“%1” is not an e-mail address").arg(certManager->email),
-            IdentityRulesText::tr("Write the one at which Let’s Encrypt reaches you."));
+            Text::tr("“%1” is not an e-mail address").arg(certManager->email),
+            Text::tr("Write the one at which Let’s Encrypt reaches you."));
     } else if (certManager->email == kExampleEmail) {
         findings.error("certificate-email",
             path,
-            IdentityRulesText::tr(
-                "This e-mail address is an example, which the issuer refuses; write yours"));
+            Text::tr("This e-mail address is an example, which the issuer refuses; write yours"));
     }
 }
 
@@ -200,9 +191,9 @@ void checkChallenge(const Castle &castle, Findings &findings)
         && settings->dnsCredentials.isEmpty()) {
         findings.error("certificate-challenge",
             {u"components"_s, u"certManager"_s, u"dnsCredentials"_s},
-            IdentityRulesText::tr("Nothing says which token opens your DNS"),
-            IdentityRulesText::tr("Keep one that may edit the zone with “castello secret set "
-                                  "NAME”, and write that name here."));
+            Text::tr("Nothing says which token opens your DNS"),
+            Text::tr("Keep one that may edit the zone with “castello secret set "
+                     "NAME”, and write that name here."));
     }
 }
 

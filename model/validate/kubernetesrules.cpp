@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -13,11 +13,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct KubernetesRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// Names and values of labels. Source: Kubernetes apimachinery util/validation.
 bool isLabelName(QStringView text)
@@ -82,17 +77,16 @@ void checkLabel(const Group &group, const QString &name, const QString &value, F
     if (!isLabelName(name) || !isLabelValue(value)) {
         findings.error("label-form",
             path,
-            KubernetesRulesText::tr("Kubernetes does not take the label “%1=%2”").arg(name, value),
-            KubernetesRulesText::tr("Names and values are up to 63 letters, digits, dashes, dots "
-                                    "and underscores; a domain may stand before the name."));
+            Text::tr("Kubernetes does not take the label “%1=%2”").arg(name, value),
+            Text::tr("Names and values are up to 63 letters, digits, dashes, dots "
+                     "and underscores; a domain may stand before the name."));
     } else if (group.role == MachineRole::Worker && !mayGiveItself(name)) {
         findings.error("label-refused",
             path,
-            KubernetesRulesText::tr("Kubernetes refuses a worker that labels itself “%1”")
-                .arg(name),
-            KubernetesRulesText::tr("Labels of kubernetes.io are its own; take a domain of yours. "
-                                    "With one that is refused, the machine gets none at all."),
-            quickfix::remove(path, KubernetesRulesText::tr("Remove the label")));
+            Text::tr("Kubernetes refuses a worker that labels itself “%1”").arg(name),
+            Text::tr("Labels of kubernetes.io are its own; take a domain of yours. "
+                     "With one that is refused, the machine gets none at all."),
+            quickfix::remove(path, Text::tr("Remove the label")));
     }
 }
 
@@ -104,8 +98,8 @@ void checkServiceSubnet(const Cidr &services, const QString &key, Findings &find
     if (serviceBits > 20 || serviceBits < 8) {
         findings.error("service-subnet-size",
             {u"cluster"_s, key},
-            KubernetesRulesText::tr("%1 is too large or too small for services; take one from /%2 "
-                                    "to /%3")
+            Text::tr("%1 is too large or too small for services; take one from /%2 "
+                     "to /%3")
                 .arg(services.toString())
                 .arg(isIpv6 ? 108 : 12)
                 .arg(isIpv6 ? 120 : 24));
@@ -121,8 +115,8 @@ void checkPodSubnet(const Cidr &pods, int machines, const QString &key, Findings
     if (isIpv6 && pods.prefixLength() < share - 16) {
         findings.error("pod-subnet-large",
             {u"cluster"_s, key},
-            KubernetesRulesText::tr("%1 is more than Kubernetes can give to machines; take a /%2 "
-                                    "or a smaller one")
+            Text::tr("%1 is more than Kubernetes can give to machines; take a /%2 "
+                     "or a smaller one")
                 .arg(pods.toString())
                 .arg(share - 16));
     }
@@ -132,13 +126,12 @@ void checkPodSubnet(const Cidr &pods, int machines, const QString &key, Findings
     if (machines > room) {
         findings.error("pod-subnet-small",
             {u"cluster"_s, key},
-            KubernetesRulesText::tr(
-                "%1 has room for the pods of %2 machines, and there are %3; take "
-                "a larger one")
+            Text::tr("%1 has room for the pods of %2 machines, and there are %3; take "
+                     "a larger one")
                 .arg(pods.toString())
                 .arg(room)
                 .arg(machines),
-            KubernetesRulesText::tr("Each machine gets a /%1 of it for its pods.").arg(share));
+            Text::tr("Each machine gets a /%1 of it for its pods.").arg(share));
     }
 }
 
@@ -150,8 +143,8 @@ void checkPodNetwork(const Castle &castle, Findings &findings)
         const QStringList path {u"cluster"_s, u"kubeProxy"_s};
         findings.error("kube-proxy-missing",
             path,
-            KubernetesRulesText::tr("Without kube-proxy nothing leads services to their pods: "
-                                    "flannel does not"),
+            Text::tr("Without kube-proxy nothing leads services to their pods: "
+                     "flannel does not"),
             {},
             quickfix::write(path, u"true"_s));
     }
@@ -185,7 +178,7 @@ void checkLabels(const Castle &castle, Findings &findings)
                 || !effects.contains(taint.section(u':', -1))) {
                 findings.error("taint-form",
                     {u"groups"_s, group.key, u"taints"_s, name},
-                    KubernetesRulesText::tr("“%1=%2” is no taint; write it like %3")
+                    Text::tr("“%1=%2” is no taint; write it like %3")
                         .arg(name, taint, u"gpu=true:NoSchedule"_s));
             }
         }
@@ -200,8 +193,8 @@ void checkPatches(const Castle &castle, Findings &findings)
             if (found != patch.documents.cend()) {
                 findings.error("patch-for-control-planes",
                     path,
-                    KubernetesRulesText::tr("Workers refuse a config with %1; move this patch to "
-                                            "the group of the control planes")
+                    Text::tr("Workers refuse a config with %1; move this patch to "
+                             "the group of the control planes")
                         .arg(found->find(u"kind")->text()));
             }
         }
@@ -225,7 +218,7 @@ void checkRegistryMirrors(const Castle &castle, Findings &findings)
         if (!url.match(mirror).hasMatch()) {
             findings.error("mirror-url",
                 {u"cluster"_s, u"registryMirrors"_s, registry},
-                KubernetesRulesText::tr("“%1” is no address of a registry; write it like %2")
+                Text::tr("“%1” is no address of a registry; write it like %2")
                     .arg(mirror, u"https://mirror.lan:5000"_s));
         }
     }

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/castle/talosrelease.h"
 #include "model/edit/alterations.h"
 #include "model/providers/providerkind.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QSet>
 
@@ -17,11 +17,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct MachineRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// Source: Talos v1.13 documentation, system requirements.
 constexpr Mebibytes kSmallestSystemDisk = Mebibytes::fromGibibytes(10);
@@ -39,7 +34,7 @@ void checkHost(
     if (!castle.providers.contains(host.provider)) {
         findings.error("provider-unknown",
             path,
-            MachineRulesText::tr("There is no provider “%1”; known are: %2")
+            Text::tr("There is no provider “%1”; known are: %2")
                 .arg(host.provider, castle.providers.keys().join(u", "_s)));
     }
 }
@@ -53,7 +48,7 @@ void checkSize(MachineRole role,
     if (memory && *memory < smallestMemory(role)) {
         findings.error("memory-small",
             path + QStringList {u"memory"_s},
-            MachineRulesText::tr("%1 of memory is too little for Talos; give %2 at least")
+            Text::tr("%1 of memory is too little for Talos; give %2 at least")
                 .arg(memory->toString(), smallestMemory(role).toString()),
             {},
             quickfix::write(path + QStringList {u"memory"_s}, smallestMemory(role).toString()));
@@ -61,7 +56,7 @@ void checkSize(MachineRole role,
     if (systemDisk && *systemDisk < kSmallestSystemDisk) {
         findings.error("system-disk-small",
             path + QStringList {u"systemDisk"_s},
-            MachineRulesText::tr("A system disk of %1 is too small for Talos; give %2 at least")
+            Text::tr("A system disk of %1 is too small for Talos; give %2 at least")
                 .arg(systemDisk->toString(), kSmallestSystemDisk.toString()),
             {},
             quickfix::write(path + QStringList {u"systemDisk"_s}, kSmallestSystemDisk.toString()));
@@ -74,8 +69,7 @@ void checkCores(
     if (role == MachineRole::ControlPlane && cores && *cores < kControlPlaneCores) {
         findings.warning("cores-few",
             path,
-            MachineRulesText::tr(
-                "A control plane should have %n core(s) or more", nullptr, kControlPlaneCores),
+            Text::tr("A control plane should have %n core(s) or more", nullptr, kControlPlaneCores),
             {},
             quickfix::write(path, QString::number(kControlPlaneCores)));
     }
@@ -103,18 +97,16 @@ void checkControlPlanes(const Castle &castle, Findings &findings)
     if (count < 1) {
         findings.error("control-plane-missing",
             path,
-            MachineRulesText::tr("There is no control plane machine; a cluster needs one at least"),
+            Text::tr("There is no control plane machine; a cluster needs one at least"),
             {},
             quickfix::addControlPlanes(castle));
     } else if (count % 2 == 0) {
         findings.warning("control-planes-even",
             path,
-            MachineRulesText::tr(
-                "%n control planes bear no more failures than one fewer; take an odd number",
+            Text::tr("%n control planes bear no more failures than one fewer; take an odd number",
                 nullptr,
                 count),
-            MachineRulesText::tr(
-                "etcd works while more than half of its members do: %1 of %2 must live.")
+            Text::tr("etcd works while more than half of its members do: %1 of %2 must live.")
                 .arg(count / 2 + 1)
                 .arg(count),
             quickfix::makeControlPlanesOdd(castle, last));
@@ -140,11 +132,10 @@ void checkFailureDomains(const Castle &castle, Findings &findings)
     if (count >= 3 && hosts.size() == 1 && choices > 1) {
         findings.warning("control-planes-on-one-host",
             {u"groups"_s, last->key, u"hosts"_s},
-            MachineRulesText::tr(
-                "All control planes live on %1; when it is gone, so is the cluster")
+            Text::tr("All control planes live on %1; when it is gone, so is the cluster")
                 .arg(*hosts.cbegin()),
-            MachineRulesText::tr("The castle has %n host(s). With the control planes on several of "
-                                 "them etcd bears the loss of one.",
+            Text::tr("The castle has %n host(s). With the control planes on several of "
+                     "them etcd bears the loss of one.",
                 nullptr,
                 choices),
             quickfix::spreadGroup(castle, last->key));
@@ -158,7 +149,7 @@ void checkHosts(const Castle &castle, Findings &findings)
         if (group.hosts.isEmpty()) {
             findings.error("hosts-missing",
                 path,
-                MachineRulesText::tr("“%1” has no host to live on; name one, for example [home/%2]")
+                Text::tr("“%1” has no host to live on; name one, for example [home/%2]")
                     .arg(group.key, kindsOf(castle).first()->usualHost),
                 {},
                 quickfix::placeGroup(castle, group.key));
@@ -203,15 +194,14 @@ void checkDataDisks(const Castle &castle, Findings &findings)
             if (!form.match(name).hasMatch()) {
                 findings.error("data-disk-name",
                     path,
-                    MachineRulesText::tr(
-                        "“%1” cannot be the name of a data disk; write up to 34 letters, "
-                        "digits and dashes")
+                    Text::tr("“%1” cannot be the name of a data disk; write up to 34 letters, "
+                             "digits and dashes")
                         .arg(name));
             }
             if (size < kSmallestDataDisk) {
                 findings.error("data-disk-small",
                     path,
-                    MachineRulesText::tr("A data disk of %1 is too small; give %2 at least")
+                    Text::tr("A data disk of %1 is too small; give %2 at least")
                         .arg(size.toString(), kSmallestDataDisk.toString()),
                     {},
                     quickfix::write(path, kSmallestDataDisk.toString()));
@@ -233,9 +223,9 @@ void checkDiskEncryption(const Castle &castle, Findings &findings)
     if (source != kKeyOfMachine && !server.match(source).hasMatch()) {
         findings.error("disk-encryption",
             path,
-            MachineRulesText::tr("“%1” gives no keys for disks").arg(source),
-            MachineRulesText::tr("Write %1, with which each machine makes the key of its own UUID, "
-                                 "or the address of a key server like %2.")
+            Text::tr("“%1” gives no keys for disks").arg(source),
+            Text::tr("Write %1, with which each machine makes the key of its own UUID, "
+                     "or the address of a key server like %2.")
                 .arg(kKeyOfMachine, u"https://kms.lan:4050"_s));
     }
     const bool hasDataDisks = std::ranges::any_of(
@@ -243,8 +233,8 @@ void checkDiskEncryption(const Castle &castle, Findings &findings)
     if (hasDataDisks && minorVersion(castle.versions.contract) == kOldestTalosMinor) {
         findings.error("disk-encryption",
             path,
-            MachineRulesText::tr("Data disks stay readable under the contract v1.9; raise "
-                                 "versions.contract, or encrypt nothing"));
+            Text::tr("Data disks stay readable under the contract v1.9; raise "
+                     "versions.contract, or encrypt nothing"));
     }
 }
 
@@ -255,13 +245,12 @@ void checkOverrides(const Castle &castle, Findings &findings)
             if (ordinal > group.count) {
                 findings.warning("override-unused",
                     {u"groups"_s, group.key, u"machines"_s, machineName(group, ordinal)},
-                    MachineRulesText::tr(
-                        "There is no %1: “%2” has %n machine(s)", nullptr, group.count)
+                    Text::tr("There is no %1: “%2” has %n machine(s)", nullptr, group.count)
                         .arg(machineName(group, ordinal), group.key),
                     {},
                     quickfix::remove(
                         {u"groups"_s, group.key, u"machines"_s, machineName(group, ordinal)},
-                        MachineRulesText::tr("Remove %1").arg(machineName(group, ordinal))));
+                        Text::tr("Remove %1").arg(machineName(group, ordinal))));
             }
         }
     }
@@ -277,16 +266,14 @@ void checkLonghorn(const Castle &castle, Findings &findings)
     if (machines == 0) {
         findings.error("longhorn-disk-missing",
             path,
-            MachineRulesText::tr(
-                "No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} "
-                "in a group"),
+            Text::tr("No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} "
+                     "in a group"),
             {},
             quickfix::addLonghornDisks(castle));
     } else if (castle.components.longhorn->replicas > machines) {
         findings.warning("longhorn-replicas",
             path + QStringList {u"replicas"_s},
-            MachineRulesText::tr(
-                "Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded",
+            Text::tr("Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded",
                 nullptr,
                 machines),
             {},

@@ -2,24 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/validate/quickfixes.h"
 
+#include "model/base/text.h"
 #include "model/edit/alterations.h"
 #include "model/edit/castlechange.h"
 #include "model/edit/freeplaces.h"
 #include "model/edit/gestures.h"
 #include "model/yaml/yamlpath.h"
 
-#include <QCoreApplication>
-
 namespace castello::quickfix {
 
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct QuickFixText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 } // namespace
 
@@ -39,7 +33,7 @@ Fix addControlPlanes(const Castle &castle)
             group.overrides.clear();
             setCount(after, group, 3);
             return ifChanged(
-                QuickFixText::tr("Set %1 to %2").arg(group.key).arg(group.count), castle, after);
+                Text::tr("Set %1 to %2").arg(group.key).arg(group.count), castle, after);
         }
     }
     return {};
@@ -50,8 +44,7 @@ Fix makeControlPlanesOdd(const Castle &castle, const QString &group)
     Castle after = castle;
     Group *changed = groupAt(after, group);
     setCount(after, *changed, changed->count + 1);
-    return ifChanged(
-        QuickFixText::tr("Set %1 to %2").arg(group).arg(changed->count), castle, after);
+    return ifChanged(Text::tr("Set %1 to %2").arg(group).arg(changed->count), castle, after);
 }
 
 Fix placeGroup(const Castle &castle, const QString &group)
@@ -61,8 +54,8 @@ Fix placeGroup(const Castle &castle, const QString &group)
     const HostRef host = hosts.isEmpty() ? addHost(after) : hosts.first();
     place(after, *groupAt(after, group), host);
     return ifChanged(hosts.isEmpty()
-            ? QuickFixText::tr("Add host %2 and place %1 there").arg(group, host.host)
-            : QuickFixText::tr("Place %1 on %2").arg(group, host.host),
+            ? Text::tr("Add host %2 and place %1 there").arg(group, host.host)
+            : Text::tr("Place %1 on %2").arg(group, host.host),
         castle,
         after);
 }
@@ -86,7 +79,7 @@ Fix spreadGroup(const Castle &castle, const QString &group)
     }
     spread.overrides.removeIf([](auto entry) { return entry.value() == MachineOverride(); });
     connectProviders(after, spread);
-    return ifChanged(QuickFixText::tr("Spread %1 over all hosts").arg(group), castle, after);
+    return ifChanged(Text::tr("Spread %1 over all hosts").arg(group), castle, after);
 }
 
 Fix connectGroup(const Castle &castle, const QString &group)
@@ -96,15 +89,13 @@ Fix connectGroup(const Castle &castle, const QString &group)
         const QString network = addNetwork(after);
         const auto done = connect(after, *groupAt(after, group), network);
         return done
-            ? ifChanged(QuickFixText::tr("Add network %2 and connect %1").arg(group, network),
-                  castle,
-                  after)
+            ? ifChanged(
+                  Text::tr("Add network %2 and connect %1").arg(group, network), castle, after)
             : Fix();
     }
     for (const QString &network : castle.networks.keys()) {
         if (connect(after, *groupAt(after, group), network)) {
-            return ifChanged(
-                QuickFixText::tr("Connect %1 to %2").arg(group, network), castle, after);
+            return ifChanged(Text::tr("Connect %1 to %2").arg(group, network), castle, after);
         }
     }
     return {};
@@ -116,8 +107,7 @@ Fix addEndpoint(const Castle &castle)
     castello::addEndpoint(after);
     const Endpoint &endpoint = after.cluster.endpoint;
     const auto &address = endpoint.vip ? endpoint.vip : endpoint.address;
-    return address ? ifChanged(QuickFixText::tr("Use %1").arg(address->toString()), castle, after)
-                   : Fix();
+    return address ? ifChanged(Text::tr("Use %1").arg(address->toString()), castle, after) : Fix();
 }
 
 Fix addVersion(const Castle &castle, const QString &component)
@@ -134,7 +124,7 @@ Fix addVersion(const Castle &castle, const QString &component)
         addLonghornVersion(after);
         version = after.versions.longhorn;
     }
-    return ifChanged(QuickFixText::tr("Use %1").arg(version), castle, after);
+    return ifChanged(Text::tr("Use %1").arg(version), castle, after);
 }
 
 Fix takeFreeAddresses(const Castle &castle, const QString &group, const QString &network)
@@ -146,7 +136,7 @@ Fix takeFreeAddresses(const Castle &castle, const QString &group, const QString 
         return {};
     }
     changed.addresses.insert(network, *range);
-    return ifChanged(QuickFixText::tr("Use %1").arg(range->toString()), castle, after);
+    return ifChanged(Text::tr("Use %1").arg(range->toString()), castle, after);
 }
 
 Fix moveAway(const Castle &castle, const AddressUse &use)
@@ -161,12 +151,12 @@ Fix addLonghornDisks(const Castle &castle)
 {
     Castle after = castle;
     castello::addLonghornDisks(after);
-    return ifChanged(QuickFixText::tr("Add data disks for Longhorn"), castle, after);
+    return ifChanged(Text::tr("Add data disks for Longhorn"), castle, after);
 }
 
 Fix write(const QStringList &path, const QString &yaml)
 {
-    return DocumentChange {QuickFixText::tr("Write %1").arg(yaml), {{joinYamlPath(path), yaml}}};
+    return DocumentChange {Text::tr("Write %1").arg(yaml), {{joinYamlPath(path), yaml}}};
 }
 
 Fix remove(const QStringList &path, const QString &title)

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/castle/talosrelease.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -14,11 +14,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct VersionRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 void checkForm(const QString &key,
     const QString &version,
@@ -33,11 +28,11 @@ void checkForm(const QString &key,
     const QString corrected = version.startsWith(u'v') ? version.sliced(1) : u'v' + version;
     if (form.match(corrected).hasMatch()) {
         fix = DocumentChange {
-            VersionRulesText::tr("Write %1").arg(corrected), {{u"versions."_s + key, corrected}}};
+            Text::tr("Write %1").arg(corrected), {{u"versions."_s + key, corrected}}};
     }
     findings.error("version-form",
         {u"versions"_s, key},
-        VersionRulesText::tr("“%1” is no known version; write it like %2").arg(version, example),
+        Text::tr("“%1” is no known version; write it like %2").arg(version, example),
         {},
         fix);
 }
@@ -71,7 +66,7 @@ void checkVersionPairs(const Castle &castle, Findings &findings)
             = u"v1.%1"_s.arg(std::clamp(*contract, kOldestTalosMinor, kNewestTalosMinor));
         findings.error("contract-unsupported",
             {u"versions"_s, u"contract"_s},
-            VersionRulesText::tr("There is no Talos contract %1; known are v1.%2 to v1.%3")
+            Text::tr("There is no Talos contract %1; known are v1.%2 to v1.%3")
                 .arg(castle.versions.contract)
                 .arg(kOldestTalosMinor)
                 .arg(kNewestTalosMinor),
@@ -82,29 +77,28 @@ void checkVersionPairs(const Castle &castle, Findings &findings)
     if (*talos < *contract) {
         findings.error("talos-older-than-contract",
             {u"versions"_s, u"talos"_s},
-            VersionRulesText::tr(
-                "Talos %1 does not understand machine configs of the newer contract %2")
+            Text::tr("Talos %1 does not understand machine configs of the newer contract %2")
                 .arg(castle.versions.talos, castle.versions.contract),
-            VersionRulesText::tr("Take a newer Talos, or the contract of this one."));
+            Text::tr("Take a newer Talos, or the contract of this one."));
     }
     const std::optional<KubernetesRange> range = kubernetesOf(*talos);
     if (!range) {
         findings.error("talos-unknown",
             {u"versions"_s, u"talos"_s},
-            VersionRulesText::tr("Talos %1 is not known; known are v1.%2 to v1.%3")
+            Text::tr("Talos %1 is not known; known are v1.%2 to v1.%3")
                 .arg(castle.versions.talos)
                 .arg(kOldestTalosMinor)
                 .arg(kNewestTalosMinor),
-            VersionRulesText::tr("Take one of these."));
+            Text::tr("Take one of these."));
     } else if (!range->contains(*kubernetes)) {
         findings.error("kubernetes-unsupported",
             {u"versions"_s, u"kubernetes"_s},
-            VersionRulesText::tr("Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4")
+            Text::tr("Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4")
                 .arg(castle.versions.talos)
                 .arg(range->oldest)
                 .arg(range->newest)
                 .arg(castle.versions.kubernetes),
-            VersionRulesText::tr("Take one of these, or another Talos."));
+            Text::tr("Take one of these, or another Talos."));
     }
 }
 
@@ -113,23 +107,21 @@ void checkComponentVersions(const Castle &castle, Findings &findings)
     if (castle.gitops.workloads && castle.versions.flux.isEmpty()) {
         findings.error("version-missing",
             {u"versions"_s},
-            VersionRulesText::tr(
-                "“gitops.workloads” needs Flux; write its version as versions.flux"),
+            Text::tr("“gitops.workloads” needs Flux; write its version as versions.flux"),
             {},
             quickfix::addVersion(castle, u"flux"_s));
     }
     if (castle.cluster.cni == Cni::Cilium && castle.versions.cilium.isEmpty()) {
         findings.error("version-missing",
             {u"versions"_s},
-            VersionRulesText::tr("“cni: cilium” needs a version; write it as versions.cilium"),
+            Text::tr("“cni: cilium” needs a version; write it as versions.cilium"),
             {},
             quickfix::addVersion(castle, u"cilium"_s));
     }
     if (castle.components.longhorn && castle.versions.longhorn.isEmpty()) {
         findings.error("version-missing",
             {u"versions"_s},
-            VersionRulesText::tr(
-                "“components.longhorn” needs a version; write it as versions.longhorn"),
+            Text::tr("“components.longhorn” needs a version; write it as versions.longhorn"),
             {},
             quickfix::addVersion(castle, u"longhorn"_s));
     }

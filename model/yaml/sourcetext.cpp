@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/yaml/sourcetext.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -11,11 +11,6 @@ namespace castello {
 namespace {
 
 constexpr QByteArrayView kByteOrderMark("\xEF\xBB\xBF");
-
-struct SourceFlawText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::SourceText)
-};
 
 bool startsCharacter(char byte)
 {
@@ -60,16 +55,14 @@ std::optional<SourceText::Flaw> SourceText::findFlaw() const
         const qsizetype length = characterLength(m_bytes[i]);
         const QByteArrayView character = from(i).first(std::min(length, m_bytes.size() - i));
         if (!character.isValidUtf8()) {
-            return Flaw {
-                i, SourceFlawText::tr("The text is not UTF-8 here; save the file in UTF-8")};
+            return Flaw {i, Text::tr("The text is not UTF-8 here; save the file in UTF-8")};
         }
         if (!isPrintable(character)) {
-            return Flaw {i, SourceFlawText::tr("There is a control character here; remove it")};
+            return Flaw {i, Text::tr("There is a control character here; remove it")};
         }
         if (character[0] == '\r' && !from(i + 1).startsWith('\n')) {
-            return Flaw {i,
-                SourceFlawText::tr(
-                    "There is a lone carriage return here; end lines with a line feed")};
+            return Flaw {
+                i, Text::tr("There is a lone carriage return here; end lines with a line feed")};
         }
         i += length;
     }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/yaml/yamlpath.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 #include <optional>
@@ -10,11 +10,6 @@
 namespace castello {
 
 namespace {
-
-struct YamlPathText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::YamlPath)
-};
 
 std::optional<qsizetype> parseIndex(const QString &key)
 {
@@ -26,15 +21,15 @@ std::optional<qsizetype> parseIndex(const QString &key)
 std::unexpected<Error> badPath(QStringView path)
 {
     return failure(ErrorCode::InvalidInput,
-        YamlPathText::tr("“%1” is not a path; write keys with dots between them, for example "
-                         "groups.worker.count")
+        Text::tr("“%1” is not a path; write keys with dots between them, for example "
+                 "groups.worker.count")
             .arg(path));
 }
 
 std::unexpected<Error> noSuchPlace(const QStringList &keys)
 {
     return failure(ErrorCode::InvalidInput,
-        YamlPathText::tr("There is no place “%1” in the document").arg(joinYamlPath(keys)));
+        Text::tr("There is no place “%1” in the document").arg(joinYamlPath(keys)));
 }
 
 /// One key in quotes, which begins at the start of `rest`; leaves `rest` behind it.

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/yaml/yamlreader.h"
 
+#include "model/base/text.h"
 #include "model/yaml/sourcetext.h"
 #include "model/yaml/yamlschema.h"
 
-#include <QCoreApplication>
 #include <QHash>
 #include <QRegularExpression>
 #include <QSet>
@@ -26,11 +26,6 @@ namespace {
 constexpr qsizetype kMaximumBytes = 16 * 1024 * 1024;
 constexpr int kMaximumDepth = 100;
 constexpr qsizetype kMaximumValues = 1'000'000;
-
-struct YamlReaderText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::YamlReader)
-};
 
 /// A finished value with what it weighs, so that aliases cannot unfold without end.
 struct Weighed
@@ -126,7 +121,7 @@ private:
 void Builder::OnDocumentStart(const YAML::Mark &mark)
 {
     if (mark.pos == m_documentStart) {
-        refuse(positionOf(mark), YamlReaderText::tr("No value can begin with this sign"));
+        refuse(positionOf(mark), Text::tr("No value can begin with this sign"));
     }
     m_documentStart = mark.pos;
     m_anchors.clear();
@@ -136,7 +131,7 @@ void Builder::OnNull(const YAML::Mark &mark, YAML::anchor_t anchor)
 {
     TextPosition position = positionOf(mark);
     if (expectsKey()) {
-        refuse(position, YamlReaderText::tr("A key is missing here; write one before the colon"));
+        refuse(position, Text::tr("A key is missing here; write one before the colon"));
     }
     // yaml-cpp marks a value that was left out at the token after it, which stands further down.
     if (!m_frames.empty() && m_frames.back().hasKey && !startsWithNull(m_source.from(mark.pos))) {
@@ -151,13 +146,12 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
 {
     const TextPosition position = positionOf(mark);
     if (expectsKey()) {
-        refuse(position, YamlReaderText::tr("An alias cannot be a key; write the key itself"));
+        refuse(position, Text::tr("An alias cannot be a key; write the key itself"));
     }
     const auto it = m_anchors.constFind(anchor);
     if (it == m_anchors.cend()) {
         refuse(position,
-            YamlReaderText::tr(
-                "This alias stands inside the value it refers to; write the value out"));
+            Text::tr("This alias stands inside the value it refers to; write the value out"));
     }
     Weighed item = *it;
     item.value.setPosition(position);
@@ -180,12 +174,10 @@ void Builder::OnScalar(
     }
     if (value->kind() != YamlValue::Kind::String) {
         refuse(position,
-            YamlReaderText::tr("The key “%1” is not text for YAML; put it in quotes: \"%1\"")
-                .arg(content));
+            Text::tr("The key “%1” is not text for YAML; put it in quotes: \"%1\"").arg(content));
     }
     if (content == u"<<" && tag == "?" && m_mergeKeys == MergeKeys::Refused) {
-        refuse(
-            position, YamlReaderText::tr("Merging with “<<” is not supported; write the keys out"));
+        refuse(position, Text::tr("Merging with “<<” is not supported; write the keys out"));
     }
     takeKey(content, position);
 }
@@ -217,12 +209,11 @@ void Builder::openFrame(
 {
     const TextPosition position = positionOf(mark);
     if (expectsKey()) {
-        refuse(position, YamlReaderText::tr("A list or a mapping cannot be a key; use a text"));
+        refuse(position, Text::tr("A list or a mapping cannot be a key; use a text"));
     }
     if (m_frames.size() >= kMaximumDepth) {
         refuse(position,
-            YamlReaderText::tr(
-                "This is nested deeper than %n level(s); flatten it", nullptr, kMaximumDepth));
+            Text::tr("This is nested deeper than %n level(s); flatten it", nullptr, kMaximumDepth));
     }
     Frame frame;
     frame.result.value = std::move(empty);
@@ -268,8 +259,7 @@ void Builder::takeKey(const QString &key, TextPosition position)
 {
     Frame &frame = m_frames.back();
     if (frame.keys.contains(key)) {
-        refuse(position,
-            YamlReaderText::tr("The key “%1” stands here twice; remove one of them").arg(key));
+        refuse(position, Text::tr("The key “%1” stands here twice; remove one of them").arg(key));
     }
     frame.keys.insert(key);
     frame.key = key;
@@ -281,13 +271,12 @@ void Builder::place(Weighed item, YAML::anchor_t anchor)
 {
     m_count += item.count;
     if (m_count > kMaximumValues) {
-        refuse(item.value.position(),
-            YamlReaderText::tr("The aliases unfold to too many values; write fewer"));
+        refuse(
+            item.value.position(), Text::tr("The aliases unfold to too many values; write fewer"));
     }
     if (int(m_frames.size()) + item.height > kMaximumDepth + 1) {
         refuse(item.value.position(),
-            YamlReaderText::tr(
-                "This is nested deeper than %n level(s); flatten it", nullptr, kMaximumDepth));
+            Text::tr("This is nested deeper than %n level(s); flatten it", nullptr, kMaximumDepth));
     }
     if (anchor != 0) {
         m_anchors.insert(anchor, item);
@@ -351,15 +340,14 @@ YamlError explain(const SourceText &source,
     if (unclosed) {
         const bool isList = source.from(*unclosed).startsWith('[');
         return {source.positionAt(*unclosed),
-            YamlReaderText::tr("This bracket is never closed; its end is a “%1”")
+            Text::tr("This bracket is never closed; its end is a “%1”")
                 .arg(QChar(isList ? u']' : u'}'))};
     }
     const qsizetype offset = exception.mark.pos;
     return {source.positionAt(offset),
         isIndentedByTab(source, offset)
-            ? YamlReaderText::tr("This line is indented by a tab; YAML wants spaces")
-            : YamlReaderText::tr("This is not valid YAML: %1")
-                  .arg(QString::fromStdString(exception.msg))};
+            ? Text::tr("This line is indented by a tab; YAML wants spaces")
+            : Text::tr("This is not valid YAML: %1").arg(QString::fromStdString(exception.msg))};
 }
 
 } // namespace
@@ -369,7 +357,7 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
 {
     if (text.size() > kMaximumBytes) {
         return std::unexpected(
-            YamlError {{}, YamlReaderText::tr("The text is larger than 16 MiB; split it")});
+            YamlError {{}, Text::tr("The text is larger than 16 MiB; split it")});
     }
     const SourceText source(text);
     if (const auto flaw = source.findFlaw()) {
@@ -386,9 +374,8 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
     } catch (const YAML::Exception &exception) {
         return std::unexpected(explain(source, exception, builder.openBracket()));
     } catch (const std::exception &exception) {
-        return std::unexpected(YamlError {{},
-            YamlReaderText::tr("The YAML cannot be read: %1")
-                .arg(QString::fromUtf8(exception.what()))});
+        return std::unexpected(YamlError {
+            {}, Text::tr("The YAML cannot be read: %1").arg(QString::fromUtf8(exception.what()))});
     }
 }
 
@@ -399,13 +386,12 @@ std::expected<YamlValue, YamlError> readYaml(QByteArrayView text)
         return std::unexpected(std::move(documents).error());
     }
     if (documents->isEmpty()) {
-        return std::unexpected(
-            YamlError {{1, 1}, YamlReaderText::tr("There is nothing in the text")});
+        return std::unexpected(YamlError {{1, 1}, Text::tr("There is nothing in the text")});
     }
     if (documents->size() > 1) {
         return std::unexpected(YamlError {documents->at(1).position(),
-            YamlReaderText::tr("There is a second document in the text; remove the line “---” and "
-                               "what follows it")});
+            Text::tr("There is a second document in the text; remove the line “---” and "
+                     "what follows it")});
     }
     return documents->takeFirst();
 }

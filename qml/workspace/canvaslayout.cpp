@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/workspace/canvaslayout.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -16,11 +17,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CanvasLayout)
-};
 
 constexpr int kLayoutVersion = 1;
 

@@ -2,21 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/workspace/livestate.h"
 
+#include "model/base/text.h"
 #include "model/edit/itempath.h"
 #include "model/generate/flux/fluxitems.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::LiveState)
-};
 
 WorldView withoutRestless(WorldView view)
 {

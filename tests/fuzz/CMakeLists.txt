@@ -8,6 +8,11 @@
 function(castello_add_fuzzer name)
     cmake_parse_arguments(ARG "" "LIBRARY;INPUTS" "SOURCES;LINK;SEEDS" ${ARGN})
     list(TRANSFORM ARG_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/)
+    foreach(source IN LISTS ARG_SOURCES) # in every preset, so that a moved file is missed at once
+        if(NOT EXISTS ${source})
+            message(SEND_ERROR "${name} names ${source}, which is not there")
+        endif()
+    endforeach()
     list(TRANSFORM ARG_SEEDS PREPEND ${CMAKE_SOURCE_DIR}/)
     if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
         list(APPEND ARG_SEEDS ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
@@ -21,12 +26,18 @@ function(castello_add_fuzzer name)
         string(JOIN "\n" seeds ${ARG_SEEDS})
         file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/bin/${name}.seeds CONTENT "${seeds}\n")
     else()
-        add_executable(${name} ${name}.cpp everyday.cpp)
-        target_link_libraries(${name} PRIVATE castello_settings ${ARG_LIBRARY})
+        add_executable(${name} ${name}.cpp)
+        target_link_libraries(${name} PRIVATE castello_settings castello_fuzz_everyday ${ARG_LIBRARY})
+        target_compile_options(${name} PRIVATE -fPIC)
+        castello_use_precompiled(${name})
         add_test(NAME ${name} COMMAND ${name} ${ARG_INPUTS} 1 ${ARG_SEEDS})
         set_tests_properties(${name} PROPERTIES LABELS fuzz WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
     endif()
 endfunction()
+
+castello_add_library(castello_fuzz_everyday)
+target_sources(castello_fuzz_everyday PRIVATE everyday.cpp)
+target_link_libraries(castello_fuzz_everyday PUBLIC Qt6::Core)
 
 castello_add_fuzzer(fuzz_httpresponse LIBRARY castello_http INPUTS 1000000
     SOURCES backends/http/httpmessage.cpp backends/http/httpresponseparser.cpp)
@@ -44,15 +55,15 @@ castello_add_fuzzer(fuzz_yamlreader LIBRARY castello_model INPUTS 25000
     SOURCES model/yaml/yamlreader.cpp model/yaml/sourcetext.cpp model/yaml/yamlschema.cpp
     LINK yaml-cpp::yaml-cpp
     SEEDS resources/samples tests/data/styles)
-set(age backends/secrets/age.cpp backends/secrets/agearmor.cpp backends/secrets/ageformat.cpp
-    backends/secrets/agekeys.cpp backends/secrets/agestream.cpp backends/secrets/bech32.cpp
-    backends/secrets/primitives.cpp)
+set(age age.cpp agearmor.cpp ageformat.cpp agekeys.cpp agestream.cpp bech32.cpp)
+list(TRANSFORM age PREPEND backends/secrets/age/)
+list(APPEND age backends/secrets/primitives.cpp)
 castello_add_fuzzer(fuzz_age LIBRARY castello_secrets INPUTS 1000000
     SOURCES ${age}
     LINK OpenSSL::Crypto)
 castello_add_fuzzer(fuzz_sops LIBRARY castello_secrets INPUTS 60000
-    SOURCES ${age} backends/secrets/sops.cpp backends/secrets/sopsformat.cpp backends/secrets/sopsmetadata.cpp
-        backends/secrets/sopsscalar.cpp backends/secrets/sopstree.cpp
+    SOURCES ${age} backends/secrets/sops/sops.cpp backends/secrets/sops/sopsformat.cpp backends/secrets/sops/sopsmetadata.cpp
+        backends/secrets/sops/sopsscalar.cpp backends/secrets/sops/sopstree.cpp
     LINK OpenSSL::Crypto)
 castello_add_fuzzer(fuzz_faultreader LIBRARY castello_lab_core INPUTS 700000
     SOURCES backends/lab/core/faults/faultreader.cpp)

@@ -6,18 +6,13 @@
 #include "app/cli/savedplan.h"
 #include "backends/engine/castleage.h"
 #include "backends/engine/observer.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 namespace castello::cli {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 /// Says how long the castle has yet. Errors: InvalidInput when it has no lifetime.
 Async<bool> isTimeOver(SitePointer site, const Console *console, std::stop_token stop)

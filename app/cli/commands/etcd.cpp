@@ -7,9 +7,9 @@
 #include "backends/engine/etcd/recovery.h"
 #include "backends/engine/observer.h"
 #include "model/base/shellword.h"
+#include "model/base/text.h"
 #include "model/generate/storagemachines.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QJsonArray>
 #include <QLocale>
@@ -19,11 +19,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 QString timeText(const QDateTime &time)
 {

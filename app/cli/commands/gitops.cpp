@@ -6,9 +6,8 @@
 #include "backends/engine/flux/fluxcontrol.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/observer.h"
+#include "model/base/text.h"
 #include "model/generate/flux/imageupdates.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -17,11 +16,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 /// What has no Flux has no keys either.
 Async<SitePointer> openWithFlux(Arguments arguments,

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/importfiles.h"
+#include "model/base/text.h"
 #include "model/document/castledocument.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QUuid>
@@ -14,15 +14,6 @@
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
-
-} // namespace
 
 Async<int> importFiles(Arguments arguments, const Console *console, std::stop_token)
 {

@@ -5,21 +5,11 @@
 #include "app/cli/secretinput.h"
 #include "backends/providers/credentials.h"
 #include "backends/secrets/keystores/operatoridentity.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
-
-} // namespace
 
 Async<int> identityNew(Arguments arguments, const Console *console, std::stop_token)
 {

@@ -3,19 +3,13 @@
 #include "app/cli/commands.h"
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 QJsonObject toJson(const LabVm &vm)
 {

@@ -5,8 +5,8 @@
 #include "backends/engine/files/generate.h"
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/secrets/pki/talosbundle.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QFile>
 
 namespace castello::cli {
@@ -14,11 +14,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 constexpr qint64 kMaximumBytes = 1024 * 1024;
 

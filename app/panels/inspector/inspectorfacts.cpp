@@ -3,12 +3,12 @@
 #include "app/panels/inspector/inspectorfacts.h"
 
 #include "app/panels/plan/planrows.h"
+#include "model/base/text.h"
 #include "model/castle/machine.h"
 #include "model/edit/itempath.h"
 #include "model/generate/talos/talospatch.h"
 #include "model/providers/providerkind.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 #include <algorithm>
@@ -20,34 +20,29 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-struct FactsText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::InspectorFacts)
-};
-
 QString talosText(const ObservedMachine &machine)
 {
     switch (machine.stage) {
     case ObservedMachine::Stage::Unreachable:
-        return FactsText::tr("does not answer");
+        return Text::tr("does not answer");
     case ObservedMachine::Stage::Maintenance:
-        return FactsText::tr("waits for its config");
+        return Text::tr("waits for its config");
     case ObservedMachine::Stage::Running:
         break;
     }
-    return machine.isReady ? FactsText::tr("%1 · ready").arg(machine.talosVersion)
-                           : FactsText::tr("%1 · not ready yet").arg(machine.talosVersion);
+    return machine.isReady ? Text::tr("%1 · ready").arg(machine.talosVersion)
+                           : Text::tr("%1 · not ready yet").arg(machine.talosVersion);
 }
 
 QString vmText(const ObservedVm &vm)
 {
-    return vm.isRunning ? FactsText::tr("%1 · running").arg(vm.id)
-                        : FactsText::tr("%1 · switched off").arg(vm.id);
+    return vm.isRunning ? Text::tr("%1 · running").arg(vm.id)
+                        : Text::tr("%1 · switched off").arg(vm.id);
 }
 
 QString taskText(const ObservedTask &task)
 {
-    return FactsText::tr("%1, since %2", "what a provider is at, and a time")
+    return Text::tr("%1, since %2", "what a provider is at, and a time")
         .arg(task.text,
             QLocale().toString(task.startedAt.toLocalTime().time(), QLocale::ShortFormat));
 }
@@ -62,9 +57,8 @@ QList<InspectorFact> taskFacts(const LiveState &live, const HostRef &host, const
             lines.append(taskText(task));
         }
     }
-    return lines.isEmpty()
-        ? QList<InspectorFact>()
-        : QList<InspectorFact> {{FactsText::tr("Provider now"), lines.join(u'\n')}};
+    return lines.isEmpty() ? QList<InspectorFact>()
+                           : QList<InspectorFact> {{Text::tr("Provider now"), lines.join(u'\n')}};
 }
 
 /// Which settings of its config come from the castle's patches, and from which.
@@ -72,10 +66,9 @@ QList<InspectorFact> patchFacts(const Castle &castle, const Machine &machine)
 {
     const Group *group = castle.findGroup(machine.groupKey);
     const std::array scopes {
-        std::pair(FactsText::tr("Patched by the cluster"), castle.cluster.patches),
-        std::pair(
-            FactsText::tr("Patched by the group"), group ? group->patches : QList<TalosPatch>()),
-        std::pair(FactsText::tr("Patched by itself"),
+        std::pair(Text::tr("Patched by the cluster"), castle.cluster.patches),
+        std::pair(Text::tr("Patched by the group"), group ? group->patches : QList<TalosPatch>()),
+        std::pair(Text::tr("Patched by itself"),
             group ? group->overrides.value(machine.ordinal).patches : QList<TalosPatch>()),
     };
     QList<InspectorFact> facts;
@@ -99,28 +92,26 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
         return {};
     }
     QList<InspectorFact> facts {
-        {FactsText::tr("State"), toText(live.stateOf(it->id))},
-        {FactsText::tr("Role"),
-            it->role == MachineRole::ControlPlane ? FactsText::tr("Control plane")
-                                                  : FactsText::tr("Worker")},
+        {Text::tr("State"), toText(live.stateOf(it->id))},
+        {Text::tr("Role"),
+            it->role == MachineRole::ControlPlane ? Text::tr("Control plane") : Text::tr("Worker")},
     };
     for (const MachineInterface &card : it->interfaces) {
-        facts.append({FactsText::tr("Address, %1").arg(card.network), card.address.toString()});
-        facts.append({FactsText::tr("MAC, %1").arg(card.network), card.mac.toLower()});
+        facts.append({Text::tr("Address, %1").arg(card.network), card.address.toString()});
+        facts.append({Text::tr("MAC, %1").arg(card.network), card.mac.toLower()});
     }
     const ObservedVm *vm = live.vmOf(it->id);
-    facts.append({FactsText::tr("VM"),
+    facts.append({Text::tr("VM"),
         vm ? vmText(*vm)
             : it->preferredId.isEmpty()
-            ? FactsText::tr("none yet")
-            : FactsText::tr("none yet; %1 %2 if that is free")
+            ? Text::tr("none yet")
+            : Text::tr("none yet; %1 %2 if that is free")
                   .arg(kindAt(castle, it->host).words().id, it->preferredId)});
     if (vm) {
         facts += taskFacts(live, vm->host, vm->id);
     }
     if (live.world() && live.world()->world.machines.contains(it->id)) {
-        facts.append(
-            {FactsText::tr("Talos"), talosText(live.world()->world.machines.value(it->id))});
+        facts.append({Text::tr("Talos"), talosText(live.world()->world.machines.value(it->id))});
     }
     QStringList differences;
     for (const AttributeChange &change :
@@ -128,10 +119,10 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
         differences.append(toText(change));
     }
     if (!differences.isEmpty()) {
-        facts.append({FactsText::tr("Not as drawn"), differences.join(u'\n')});
+        facts.append({Text::tr("Not as drawn"), differences.join(u'\n')});
     }
     facts += patchFacts(castle, *it);
-    facts.append({FactsText::tr("Identity"), it->id.toString()});
+    facts.append({Text::tr("Identity"), it->id.toString()});
     return facts;
 }
 
@@ -140,15 +131,15 @@ QList<InspectorFact> hostFacts(const Castle &castle, const LiveState &live, cons
     const QList<Machine> machines = machinesOf(castle);
     const auto count = std::ranges::count(machines, host, &Machine::host);
     QList<InspectorFact> facts {
-        {FactsText::tr("Machines"), FactsText::tr("%n drawn here", "machines", int(count))}};
+        {Text::tr("Machines"), Text::tr("%n drawn here", "machines", int(count))}};
     if (live.world() && live.world()->world.hosts.contains(host)) {
         const HostCapacity capacity = live.world()->world.hosts.value(host);
-        const QString of = FactsText::tr("%1 of %2 in use");
-        facts.append({FactsText::tr("Cores"), of.arg(capacity.usedCores).arg(capacity.cores)});
-        facts.append({FactsText::tr("Memory"),
+        const QString of = Text::tr("%1 of %2 in use");
+        facts.append({Text::tr("Cores"), of.arg(capacity.usedCores).arg(capacity.cores)});
+        facts.append({Text::tr("Memory"),
             of.arg(capacity.usedMemory.toString(), capacity.memory.toString())});
-        facts.append({FactsText::tr("Disk"),
-            of.arg(capacity.usedDisk.toString(), capacity.disk.toString())});
+        facts.append(
+            {Text::tr("Disk"), of.arg(capacity.usedDisk.toString(), capacity.disk.toString())});
     }
     return facts + taskFacts(live, host);
 }
@@ -159,8 +150,7 @@ QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)
     if (!group || group->id == group->key) {
         return {};
     }
-    return {{FactsText::tr("Identity"),
-        FactsText::tr("%1, from before it was renamed").arg(group->id)}};
+    return {{Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id)}};
 }
 
 QList<InspectorFact> serviceFacts(const LiveState &live, const QString &item)
@@ -169,9 +159,9 @@ QList<InspectorFact> serviceFacts(const LiveState &live, const QString &item)
     if (state == ItemState::Drawn) {
         return {};
     }
-    QList<InspectorFact> facts {{FactsText::tr("State"), toText(state)}};
+    QList<InspectorFact> facts {{Text::tr("State"), toText(state)}};
     if (const QStringList words = live.wordsOfService(item); !words.isEmpty()) {
-        facts.append({FactsText::tr("Flux says"), words.join(u'\n')});
+        facts.append({Text::tr("Flux says"), words.join(u'\n')});
     }
     return facts;
 }
@@ -188,9 +178,9 @@ QList<InspectorFact> factsOf(const Castle &castle, const LiveState &live, const 
     case ItemKind::Group:
         return groupFacts(castle, path.section(u'.', 1));
     case ItemKind::Castle:
-        return {{FactsText::tr("Identity"),
+        return {{Text::tr("Identity"),
             castle.id ? castle.id->toString(QUuid::WithoutBraces)
-                      : FactsText::tr("none yet; “Save as” gives one")}};
+                      : Text::tr("none yet; “Save as” gives one")}};
     default:
         return serviceFacts(live, path);
     }

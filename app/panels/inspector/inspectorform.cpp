@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/inspectorform.h"
 
+#include "model/base/text.h"
 #include "model/edit/rename.h"
 #include "model/providers/providerkind.h"
 #include "model/yaml/yamlpath.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct InspectorText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::InspectorForm)
-};
 
 /// Keys that have another place: the name, the items inside, what a rename writes.
 const QStringList kElsewhere {u"id"_s, u"machines"_s};
@@ -89,7 +83,7 @@ public:
         FormField field;
         field.use = FormField::Use::Name;
         field.id = u"name"_s;
-        field.label = InspectorText::tr("Name");
+        field.label = Text::tr("Name");
         field.target.field.title = field.label;
         field.target.field.description = help;
         field.target.field.isRequired = true;
@@ -116,7 +110,7 @@ private:
             const QString below = childYamlPath(path, name);
             const auto schema = m_schema.field(splitYamlPath(below).value());
             FormField row = field(*schema, id + u'.' + name, below);
-            row.label = InspectorText::tr("%1, %2", "a field and the network or disk that it is of")
+            row.label = Text::tr("%1, %2", "a field and the network or disk that it is of")
                             .arg(schema->title, name);
             row.target.field.title = row.label;
             fields.append(row);
@@ -166,7 +160,7 @@ InspectorForm castleForm(const Castle &castle, const CastleSchema &schema)
 /// The machine's row shows what its group gives while it has nothing of its own.
 void inherit(QList<FormField> &fields, const Group &group, int ordinal)
 {
-    const QString from = InspectorText::tr("group %1").arg(group.key);
+    const QString from = Text::tr("group %1").arg(group.key);
     const QHash<QString, QString> values {
         {u"cores"_s, QString::number(group.cores)},
         {u"memory"_s, group.memory.toString()},
@@ -203,19 +197,18 @@ InspectorForm hostForm(const Castle &castle, const CastleSchema &schema, const H
     const QString provider = providerPath(host.provider);
     const ProviderKind &kind = kindAt(castle, host);
     InspectorForm form {host.host,
-        InspectorText::tr("Host"),
+        Text::tr("Host"),
         u"host"_s,
-        InspectorText::tr("%1 that machines live on.").arg(kind.words().host),
+        Text::tr("%1 that machines live on.").arg(kind.words().host),
         {}};
     form.sections.append({{},
         {FormMaker(castle, schema, host.host)
                 .name(hostPath(host),
-                    InspectorText::tr("The host’s name in %1. Another name means another "
-                                      "host: machines that were made on the old one move.")
+                    Text::tr("The host’s name in %1. Another name means another "
+                             "host: machines that were made on the old one move.")
                         .arg(kind.title))}});
     const FormMaker maker(castle, schema, host.provider);
-    form.sections.append(
-        {InspectorText::tr("Provider %1").arg(host.provider), maker.section(provider)});
+    form.sections.append({Text::tr("Provider %1").arg(host.provider), maker.section(provider)});
     return form;
 }
 
@@ -223,15 +216,15 @@ QString nameHelp(ItemKind kind)
 {
     switch (kind) {
     case ItemKind::Group:
-        return InspectorText::tr("Machines are called after it: NAME-1, NAME-2. A new name keeps "
-                                 "the machines and their addresses; their host names change.");
+        return Text::tr("Machines are called after it: NAME-1, NAME-2. A new name keeps "
+                        "the machines and their addresses; their host names change.");
     case ItemKind::Network:
-        return InspectorText::tr("What groups and providers call this network.");
+        return Text::tr("What groups and providers call this network.");
     case ItemKind::App:
-        return InspectorText::tr("Its namespace on the cluster too. Under a new name it is another "
-                                 "application, which does not see what the old one stored.");
+        return Text::tr("Its namespace on the cluster too. Under a new name it is another "
+                        "application, which does not see what the old one stored.");
     default:
-        return InspectorText::tr("What groups call this provider: NAME/HOST.");
+        return Text::tr("What groups call this provider: NAME/HOST.");
     }
 }
 
@@ -287,7 +280,7 @@ InspectorForm sectionForm(
     if (!version.isEmpty()) {
         const QString at = u"versions."_s + version;
         FormField row = maker.field(*schema.field(at.split(u'.')), u"version"_s, at);
-        row.label = row.target.field.title = InspectorText::tr("Version");
+        row.label = row.target.field.title = Text::tr("Version");
         fields.append(row);
     }
     return form;
@@ -296,17 +289,17 @@ InspectorForm sectionForm(
 InspectorForm severalForm(
     const Castle &castle, const CastleSchema &schema, const QStringList &paths)
 {
-    const QString owner = InspectorText::tr("%n items", nullptr, int(paths.size()));
+    const QString owner = Text::tr("%n items", nullptr, int(paths.size()));
     InspectorForm form {owner,
-        InspectorText::tr("Selection"),
+        Text::tr("Selection"),
         u"castle"_s,
-        InspectorText::tr("What is changed here is changed in all of them."),
+        Text::tr("What is changed here is changed in all of them."),
         {{{}, {}}}};
     const auto kind = itemKindAt(paths.first());
     const bool isOneKind = std::ranges::all_of(
         paths, [kind](const QString &path) { return itemKindAt(path) == kind; });
     if (!isOneKind || (kind != ItemKind::Group && kind != ItemKind::Machine)) {
-        form.description = InspectorText::tr("Items of different kinds have no fields in common.");
+        form.description = Text::tr("Items of different kinds have no fields in common.");
         return form;
     }
     const FormMaker maker(castle, schema, owner);

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/outline/outlinetree.h"
 
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 
-#include <QCoreApplication>
 #include <QHash>
 
 #include <algorithm>
@@ -15,11 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Outline)
-};
 
 OutlineItem item(ItemKind kind, const QString &path, const QString &label, const QString &detail)
 {

@@ -3,6 +3,7 @@
 #include "app/panels/plan/planrows.h"
 
 #include "app/panels/shippedschema.h"
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 
 #include <QCoreApplication>
@@ -14,11 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::PlanRows)
-};
 
 QString actionWord(Action action)
 {

@@ -3,19 +3,13 @@
 #include "app/panels/preview/filecontent.h"
 
 #include "app/panels/text/showntext.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preview)
-};
 
 /// Larger files are not compared line by line while a person only reads them.
 constexpr qsizetype kMostComparedBytes = 512 * 1024;

@@ -7,6 +7,7 @@
 #include "app/panels/problems/quickfix.h"
 #include "app/providers/providerui.h"
 #include "app/widgets/focus.h"
+#include "model/base/text.h"
 #include "model/document/allfixes.h"
 #include "model/edit/itempath.h"
 #include "qml/theme/theme.h"
@@ -44,11 +45,6 @@ ProblemsFilter::Shown shownIf(bool isChecked)
 {
     return isChecked ? ProblemsFilter::Shown::Yes : ProblemsFilter::Shown::No;
 }
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Problems)
-};
 
 /// Where it is, for a problem that says all in its row.
 QString placeOf(const Diagnostic &diagnostic)

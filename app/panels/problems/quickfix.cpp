@@ -3,8 +3,8 @@
 #include "app/panels/problems/quickfix.h"
 
 #include "app/widgets/confirmation.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 namespace castello {
@@ -12,11 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::QuickFix)
-};
 
 Confirmation questionAbout(const Readdressing &found)
 {

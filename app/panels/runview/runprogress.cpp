@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/runview/runprogress.h"
 
+#include "model/base/text.h"
 #include "model/plan/plantime.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -13,11 +12,6 @@ namespace castello {
 using std::chrono::milliseconds;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::RunProgress)
-};
 
 /// The machine that a step is about, by name; steps about a machine that goes name it as subject.
 QString groupName(const Plan &plan, const Step &step)

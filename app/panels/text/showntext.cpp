@@ -11,14 +11,14 @@ namespace {
 constexpr QByteArrayView kMark("\xEF\xBB\xBF");
 
 /// Walks characters as an editor counts them (UTF-16) until either limit; returns both counts.
-struct Place
+struct TextPlace
 {
     qsizetype bytes = 0;
     qsizetype characters = 0;
 };
-Place walk(const QByteArray &bytes, qsizetype maximumBytes, qsizetype maximumCharacters)
+TextPlace walk(const QByteArray &bytes, qsizetype maximumBytes, qsizetype maximumCharacters)
 {
-    Place at {bytes.startsWith(kMark) ? kMark.size() : 0, 0};
+    TextPlace at {bytes.startsWith(kMark) ? kMark.size() : 0, 0};
     while (at.bytes < std::min(maximumBytes, bytes.size()) && at.characters < maximumCharacters) {
         const auto lead = static_cast<unsigned char>(bytes.at(at.bytes));
         const bool isBreak

@@ -15,7 +15,7 @@ namespace {
 
 const QStringList kCommands {
     u"flux.compare"_s, u"flux.reconcile"_s, u"flux.suspend"_s, u"flux.resume"_s};
-const QString kMessage = u"fluxMessage"_s;
+const QString kFluxMessage = u"fluxMessage"_s;
 
 } // namespace
 
@@ -81,7 +81,7 @@ void FluxCommands::order(FluxOrder wanted)
             }
         });
     if (m_isAsking) {
-        m_messages->post({kMessage, Message::Kind::Information, tr("Waiting for Flux…"), {}});
+        m_messages->post({kFluxMessage, Message::Kind::Information, tr("Waiting for Flux…"), {}});
     }
     followState();
 }
@@ -91,7 +91,7 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
     m_isAsking = false;
     followState();
     if (!parts) {
-        m_messages->post({kMessage, Message::Kind::Error, parts.error().toString(), {}});
+        m_messages->post({kFluxMessage, Message::Kind::Error, parts.error().toString(), {}});
         return;
     }
     QStringList names;
@@ -106,7 +106,8 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
         const bool differs = !std::ranges::all_of(*parts, &ObservedKustomization::isReady);
         const QString text = differs ? tr("The cluster differs from Git:\n%1")
                                      : tr("As in Git, as far as it was compared:\n%1");
-        m_messages->post({kMessage, Message::Kind::Information, text.arg(remarks.join(u'\n')), {}});
+        m_messages->post(
+            {kFluxMessage, Message::Kind::Information, text.arg(remarks.join(u'\n')), {}});
         return;
     }
     const QString all = names.join(", "_L1);
@@ -114,7 +115,7 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
     const QString text = isAsInGit     ? tr("As in Git: %1").arg(all)
         : wanted == FluxOrder::Suspend ? tr("Flux leaves alone: %1").arg(all)
                                        : tr("Flux goes on with: %1").arg(all);
-    m_messages->post({kMessage, Message::Kind::Success, text, {}});
+    m_messages->post({kFluxMessage, Message::Kind::Success, text, {}});
     m_workspace->run.refresh();
 }
 

@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kMessage = u"snapshotMessage"_s;
+const QString kSnapshotMessage = u"snapshotMessage"_s;
 
 /// What the engine's thread is given.
 struct Order
@@ -84,8 +84,10 @@ void SnapshotCommand::begin()
     const auto keys = run.keyStore();
     const QString obstacle = run.obstacleAt(run.place());
     if (!keys || !obstacle.isEmpty()) {
-        m_messages->post(
-            {kMessage, Message::Kind::Error, keys ? obstacle : keys.error().toString(), {}});
+        m_messages->post({kSnapshotMessage,
+            Message::Kind::Error,
+            keys ? obstacle : keys.error().toString(),
+            {}});
         return;
     }
     const DocumentSession &session = m_workspace->session;
@@ -119,7 +121,7 @@ void SnapshotCommand::showProgress(qint64 bytes)
         : tr("Backing up etcd…");
     const MessageAction stop {
         u"stopSnapshot"_s, tr("S&top the backup"), [this] { m_stop.request_stop(); }};
-    m_messages->post({kMessage, Message::Kind::Information, text, {stop}});
+    m_messages->post({kSnapshotMessage, Message::Kind::Information, text, {stop}});
 }
 
 void SnapshotCommand::showEnd(const Result<KeptEtcd> &kept)
@@ -127,14 +129,14 @@ void SnapshotCommand::showEnd(const Result<KeptEtcd> &kept)
     m_isOn = false;
     followState();
     if (!kept && kept.error().code == ErrorCode::Cancelled) {
-        m_messages->dismiss(kMessage);
+        m_messages->dismiss(kSnapshotMessage);
         return;
     }
     if (!kept) {
-        m_messages->post({kMessage, Message::Kind::Error, kept.error().toString(), {}});
+        m_messages->post({kSnapshotMessage, Message::Kind::Error, kept.error().toString(), {}});
         return;
     }
-    m_messages->post({kMessage,
+    m_messages->post({kSnapshotMessage,
         Message::Kind::Success,
         tr("What etcd holds is kept in %1 (%2).", "file, size")
             .arg(QDir::toNativeSeparators(kept->backup.path),

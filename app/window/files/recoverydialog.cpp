@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QByteArray contentOf(const QString &path)
+QByteArray savedTextOf(const QString &path)
 {
     QFile file(path);
     return !path.isEmpty() && file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -45,7 +45,7 @@ RecoveryDialog::RecoveryDialog(const Recovery &recovery, QWidget *parent)
     question->setTextFormat(Qt::PlainText);
     question->setWordWrap(true);
     auto *difference = new DifferenceView(this);
-    difference->compare(contentOf(recovery.castleFile), recovery.text);
+    difference->compare(savedTextOf(recovery.castleFile), recovery.text);
     auto *buttons = new QDialogButtonBox(this);
     QPushButton *recover = buttons->addButton(tr("&Recover"), QDialogButtonBox::AcceptRole);
     recover->setObjectName(u"recoverButton"_s);

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/files/savedcastle.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QFileInfo>
 #include <QRegularExpression>
 
@@ -11,11 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Files)
-};
 
 QString textOf(const QUuid &id)
 {

@@ -3,8 +3,8 @@
 #include "backends/engine/etcd/etcdbackups.h"
 
 #include "backends/engine/site.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -26,11 +26,6 @@ constexpr qsizetype kDays = 7;
 constexpr qsizetype kNewest = 10; ///< whatever their day: a person took them for a reason
 /// Whoever still writes has written within that time.
 constexpr qint64 kDeadAfterSeconds = 3600;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EtcdBackups)
-};
 
 QString descriptionOf(const QString &path)
 {

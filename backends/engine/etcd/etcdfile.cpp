@@ -5,20 +5,11 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/secrets/age/agelongfile.h"
 #include "backends/talos/etcdsnapshot.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QDir>
 
 namespace castello {
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EtcdFile)
-};
-
-} // namespace
 
 class EtcdFile::Parts
 {

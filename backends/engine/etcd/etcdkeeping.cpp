@@ -5,8 +5,7 @@
 #include "backends/engine/etcd/partfile.h"
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/secrets/age/agelongfile.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EtcdKeeping)
-};
 
 /// Where the database is read from; the file is the same.
 enum class Source {

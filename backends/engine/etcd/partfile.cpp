@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/partfile.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QDir>
 #include <QFileInfo>
 
@@ -15,11 +16,6 @@
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::PartFile)
-};
 
 bool isOnDisk(int handle)
 {

@@ -9,8 +9,8 @@
 #include "backends/engine/machines/cutoffhosts.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 
@@ -29,11 +29,6 @@ using Say = std::function<void(const QString &)>;
 constexpr auto kLongestStart = 15min;
 /// For members that are there and do not find each other.
 constexpr auto kPatience = 5min;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Recovery)
-};
 
 std::unexpected<Error> cancelled()
 {

@@ -3,9 +3,9 @@
 #include "backends/engine/files/filewriter.h"
 
 #include "backends/secrets/sops/sops.h"
+#include "model/base/text.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QSaveFile>
@@ -15,11 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FileWriter)
-};
 
 std::optional<QByteArray> readIfThere(const QString &path)
 {

@@ -6,12 +6,12 @@
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
+#include "model/base/text.h"
 #include "model/generate/generators.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/generatetalos.h"
 #include "model/generate/talos/talosconfig.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QSslCertificate>
 #include <QUrl>
@@ -21,11 +21,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Generate)
-};
 
 /// The administrator's certificate of the talosconfig that lies there already, while it serves: a
 /// new one each time would be a change in Git that says nothing.

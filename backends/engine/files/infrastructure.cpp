@@ -6,23 +6,14 @@
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/site.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Infrastructure)
-};
-
-} // namespace
 
 QStringList filesToKeep(const Site &site)
 {

@@ -6,8 +6,8 @@
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 
@@ -16,11 +16,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::SiteSecrets)
-};
 
 /// From when our certificates hold: by the computer's clock, whatever the lab's speed, since TLS
 /// asks that one; an hour ago, since a machine whose clock is behind refuses what is not valid yet.

@@ -5,10 +5,10 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
+#include "model/base/text.h"
 #include "model/generate/flux/fluxcomponents.h"
 #include "model/yaml/yamljson.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonArray>
@@ -24,14 +24,9 @@ using namespace std::chrono_literals;
 namespace {
 
 /// An order that goes well takes half a minute; one that cannot is tried for days.
-constexpr auto kPatience = 2min;
+constexpr auto kLongestCertificateWait = 2min;
 const QString kApi = u"cert-manager.io/v1"_s;
 const QString kCertManager = u"cert-manager"_s; ///< its namespace
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Certificates)
-};
 
 QString pathOf(const Cluster &cluster)
 {
@@ -285,7 +280,7 @@ Async<QString> awaitCertificate(ClusterPointer cluster,
     if (!cluster->castle.components.certManager || host.isEmpty()) {
         co_return QString();
     }
-    const auto end = cluster->clock->now() + kPatience;
+    const auto end = cluster->clock->now() + kLongestCertificateWait;
     for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
         const auto found = co_await objects.list(certificatesIn(app), stop);
         if (!found && !steps::mayPass(found.error())) {

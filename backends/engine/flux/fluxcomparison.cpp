@@ -4,10 +4,10 @@
 
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/site.h"
+#include "model/base/text.h"
 #include "model/generate/flux/manifestfolder.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QJsonArray>
 
@@ -22,11 +22,6 @@ namespace {
 constexpr qsizetype kMostFields = 4; ///< that are told of one object
 constexpr qsizetype kLongestValue = 40; ///< that is shown
 const QString kFlux = u"kustomize-controller"_s; ///< the manager of what it applies
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxComparison)
-};
 
 /// `HelmRelease longhorn-system/longhorn`, or without the namespace.
 QString nameOf(const KubernetesRef &object)

@@ -6,9 +6,8 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/fluxcomparison.h"
 #include "backends/engine/flux/fluxstate.h"
+#include "model/base/text.h"
 #include "model/generate/flux/fluxitems.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -19,12 +18,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto kPatience = 10min;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxControl)
-};
+constexpr auto kLongestReconcile = 10min;
 
 /// `certManager` and `cert-manager` are the same to whoever writes them.
 QString plain(QString name)
@@ -146,7 +140,7 @@ Async<QStringList> rest(ClusterPointer cluster,
 Async<QList<ObservedKustomization>> orderFlux(
     ClusterPointer cluster, FluxOrder order, QString part, steps::Say say, std::stop_token stop)
 {
-    const Deadline deadline(kPatience, stop);
+    const Deadline deadline(kLongestReconcile, stop);
     const std::stop_token end = deadline.token();
     CASTELLO_CO_TRY(hasAccess, loadAccess(cluster->site, end));
     if (!hasAccess) {

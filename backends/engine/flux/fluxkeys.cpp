@@ -7,11 +7,11 @@
 #include "backends/git/knownhosts.h"
 #include "backends/secrets/pki/sshkey.h"
 #include "backends/secrets/sops/sopsfile.h"
+#include "model/base/text.h"
 #include "model/generate/flux/fluxobjects.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/yaml/yamljson.h"
 
-#include <QCoreApplication>
 #include <QDir>
 
 #include <functional>
@@ -26,11 +26,6 @@ const QString kDeployKeyFile = u"bootstrap/flux-git.sops.yaml"_s;
 const QString kIdentityFile = u"bootstrap/sops-age.sops.yaml"_s;
 const QString kIdentityKey = u"age.agekey"_s;
 const QString kKnownHosts = u"known_hosts"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxKeys)
-};
 
 YamlValue secretManifest(const QString &name, YamlValue content)
 {

@@ -5,11 +5,11 @@
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/longhorn.h"
 #include "backends/engine/flux/workloads.h"
+#include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 
 #include <algorithm>
@@ -22,11 +22,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kSystem = u"flux-system"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxState)
-};
 
 QString imageOf(const QJsonObject &deployment)
 {

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/longhorn.h"
 
+#include "model/base/text.h"
 #include "model/base/units.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
@@ -14,11 +13,6 @@ namespace {
 
 const QString kLonghorn = u"longhorn.io/v1beta2"_s;
 const QString kSpace = u"longhorn-system"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Longhorn)
-};
 
 /// `photos/library (10GiB)`; a volume that nobody claims has only its own name.
 QString nameOf(const QJsonObject &volume)

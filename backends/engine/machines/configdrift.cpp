@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kLooksAtOnce = 16; ///< each costs a TLS handshake
+constexpr int kDryRunsAtOnce = 16; ///< each costs a TLS handshake
 
 using Config = ObservedMachine::Config;
 
@@ -92,7 +92,7 @@ Async<void> compareConfigs(ClusterPointer cluster, ObservedWorld *world, std::st
         [world](const Machine &machine) { return !world->machines.contains(machine.id); });
     CASTELLO_CO_TRY(compared,
         inLanes<Comparison, Machine>(
-            living, kLooksAtOnce, [cluster, world, stop](const Machine &machine) {
+            living, kDryRunsAtOnce, [cluster, world, stop](const Machine &machine) {
                 const bool answers
                     = world->machines.value(machine.id).stage == ObservedMachine::Stage::Running;
                 return compareConfig(cluster, machine, answers, stop);

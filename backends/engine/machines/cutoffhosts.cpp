@@ -4,8 +4,7 @@
 
 #include "backends/async/lanes.h"
 #include "backends/engine/machines/machineobserver.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -15,12 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Engine)
-};
-
-constexpr int kLooksAtOnce = 16;
+constexpr int kProbesAtOnce = 16;
 
 /// A VM on a host that does not answer, and the machine that it is or seems to be.
 struct CutOffVm
@@ -122,7 +116,7 @@ Async<void> observeCutOffHosts(ClusterPointer cluster, ObservedWorld *world, std
     }
     CASTELLO_CO_TRY(members, etcdMemberNames(cluster, stop));
     CASTELLO_CO_TRY(
-        asked, inLanes<CutOffVm, CutOffVm>(vms, kLooksAtOnce, [cluster, stop](const CutOffVm &vm) {
+        asked, inLanes<CutOffVm, CutOffVm>(vms, kProbesAtOnce, [cluster, stop](const CutOffVm &vm) {
             return askMachine(cluster, vm, stop);
         }));
     if (stop.stop_requested()) {

@@ -3,11 +3,10 @@
 #include "backends/engine/machines/machinereadiness.h"
 
 #include "backends/engine/site.h"
+#include "model/base/text.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/volumedocuments.h"
 #include "model/plan/diagnosis.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
@@ -16,11 +15,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kIscsiService = u"ext-iscsid"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::MachineReadiness)
-};
 
 } // namespace
 

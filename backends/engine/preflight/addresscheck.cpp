@@ -6,8 +6,7 @@
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
 #include "backends/http/tcpprobe.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 #include <array>
@@ -26,11 +25,6 @@ constexpr int kKnocksAtOnce = 64;
 /// that somebody is there.
 constexpr std::array<quint16, 4> kPorts {22, 443, 6443, 50000};
 constexpr quint64 kLoadBalancersAtMost = 64; ///< of a larger pool the first ones are asked
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 struct PlannedAddress
 {

@@ -3,8 +3,7 @@
 #include "backends/engine/preflight/imagecheck.h"
 
 #include "backends/engine/site.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -14,12 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
-
-Diagnostic finding(const QString &summary, const QString &remedy)
+Diagnostic imageFinding(const QString &summary, const QString &remedy)
 {
     return {Severity::Error, u"preflight-image"_s, u"versions.talos"_s, {}, summary, remedy, {}};
 }
@@ -38,14 +32,16 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         co_return std::unexpected(versions.error());
     }
     if (!versions) {
-        findings.append(finding(Text::tr("the Image Factory could not be asked for Talos %1: %2")
-                                    .arg(version, versions.error().message),
-            Text::tr("the image is ordered from this computer: it must reach the factory")));
+        findings.append(
+            imageFinding(Text::tr("the Image Factory could not be asked for Talos %1: %2")
+                             .arg(version, versions.error().message),
+                Text::tr("the image is ordered from this computer: it must reach the factory")));
     } else if (!versions->contains(version)) {
         const bool hasOthers = !versions->isEmpty();
-        findings.append(finding(Text::tr("the Image Factory does not build Talos %1").arg(version),
-            hasOthers ? Text::tr("choose a version that it has, up to %1").arg(versions->last())
-                      : Text::tr("try again later")));
+        findings.append(
+            imageFinding(Text::tr("the Image Factory does not build Talos %1").arg(version),
+                hasOthers ? Text::tr("choose a version that it has, up to %1").arg(versions->last())
+                          : Text::tr("try again later")));
     }
     co_return findings;
 }

@@ -4,10 +4,10 @@
 
 #include "backends/engine/site.h"
 #include "backends/secrets/keystores/operatoridentity.h"
+#include "model/base/text.h"
 #include "model/document/castledocument.h"
 #include "model/edit/operators.h"
 
-#include <QCoreApplication>
 #include <QDir>
 
 #include <algorithm>
@@ -17,11 +17,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 Diagnostic finding(
     const QString &summary, const QString &remedy, const std::optional<DocumentChange> &fix = {})

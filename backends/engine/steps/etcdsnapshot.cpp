@@ -2,20 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/etcdkeeping.h"
 #include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 namespace castello::steps {
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EtcdSteps)
-};
-
-} // namespace
 
 Async<QString> snapshotEtcd(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {

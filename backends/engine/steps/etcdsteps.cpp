@@ -4,9 +4,9 @@
 #include "backends/engine/etcd/recoverystate.h"
 #include "backends/engine/machines/machineobserver.h"
 #include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
 #include "model/plan/etcdmembers.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 #include <algorithm>
@@ -20,11 +20,6 @@ namespace {
 constexpr std::chrono::seconds kBetweenBootstraps {120};
 /// How long members that start may take to find each other.
 constexpr std::chrono::seconds kMajorityPatience {300};
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EtcdSteps)
-};
 
 /// What the control planes know of etcd. A second bootstrap would make a second cluster, so every
 /// one of them is asked, and one that had a config before this run must have answered.

@@ -3,9 +3,9 @@
 #include "backends/engine/steps/fluxrequests.h"
 
 #include "backends/engine/flux/fluxstate.h"
+#include "model/base/text.h"
 #include "model/generate/flux/imageupdates.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QTimeZone>
 
@@ -14,11 +14,6 @@ namespace castello::steps {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxSteps)
-};
 
 /// While the API moves to another control plane, or does not know a kind yet.
 bool mayPassInKubernetes(const Error &error)

@@ -6,10 +6,9 @@
 #include "backends/engine/flux/longhorn.h"
 #include "backends/engine/flux/workloads.h"
 #include "backends/engine/steps/fluxrequests.h"
+#include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/yaml/yamljson.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -20,11 +19,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kMostRivals = 5; ///< pushes of others between our look and ours
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxSteps)
-};
 
 bool isDefinition(const QJsonObject &object)
 {

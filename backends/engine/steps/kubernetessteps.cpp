@@ -3,9 +3,8 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/machines/machinereadiness.h"
 #include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
 #include "model/generate/talos/castlesettings.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -14,11 +13,6 @@ namespace castello::steps {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::KubernetesSteps)
-};
 
 /// The Kubernetes node that runs on the machine of the step; none when it left, or when another
 /// machine bears its name by now.

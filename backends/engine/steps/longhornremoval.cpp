@@ -3,8 +3,7 @@
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/flux/longhorn.h"
 #include "backends/engine/steps/fluxrequests.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello::steps {
 
@@ -13,11 +12,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kPart = u"infra-longhorn"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::FluxSteps)
-};
 
 bool isEnding(const QJsonObject &object)
 {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/steps/machineidentity.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -13,11 +13,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 kExtent = 64; ///< MiB; storages round a size up to whole extents of their own
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::MachineIdentity)
-};
 
 /// The planned sizes that no disk of the machine has; each disk counts once.
 QStringList missingDisks(const Machine &machine, const QList<TalosDisk> &disks)

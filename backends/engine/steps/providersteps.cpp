@@ -3,17 +3,11 @@
 #include "backends/engine/lease.h"
 #include "backends/engine/steps/steps.h"
 #include "backends/engine/verdict.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello::steps {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::VmSteps)
-};
 
 /// What a new VM is to say of itself.
 OwnershipClaim claimFor(const Cluster &cluster, const Machine &machine)

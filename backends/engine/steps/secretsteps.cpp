@@ -6,20 +6,10 @@
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 
-#include <QCoreApplication>
-
 namespace castello::steps {
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::SecretSteps)
-};
-
-} // namespace
 
 Async<QString> ensureSecrets(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {

@@ -3,9 +3,8 @@
 #include "backends/engine/machines/machineaddresses.h"
 #include "backends/engine/steps/machineidentity.h"
 #include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
 #include "model/plan/diagnosis.h"
-
-#include <QCoreApplication>
 
 namespace castello::steps {
 
@@ -15,11 +14,6 @@ namespace {
 
 constexpr int kUsualAttempts = 30; ///< a minute: then the machine's own words are shown
 constexpr int kLooksAtNobody = 15; ///< half a minute: so long it is away when it takes a config
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::TalosSteps)
-};
 
 Async<void> checkIdentity(MachineApiPointer talos, Machine machine, std::stop_token stop)
 {

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto kPatience = 900s; ///< of the clock; as long as a create may take
+constexpr auto kLongestTask = 900s; ///< of the clock; as long as a create may take
 constexpr Backoff kPoll {1s, 5s, 1.5};
 
 Async<void> awaitTask(
@@ -31,7 +31,7 @@ Async<void> awaitTask(
         co_return {}; // the plug is pulled next, and Talos may take minutes
     }
     const auto outcome
-        = co_await cluster->client->await(fact->task, cluster->clock, kPatience, {}, stop);
+        = co_await cluster->client->await(fact->task, cluster->clock, kLongestTask, {}, stop);
     // However it ended, and also when Proxmox has forgotten it: what came of it is looked at.
     if (!outcome && outcome.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(outcome.error());
@@ -51,7 +51,7 @@ Async<bool> isBeingMade(ProxmoxPointer cluster, HostRef host, int vmid, std::sto
 /// has it then that we may not see.
 Async<bool> awaitCreation(ProxmoxPointer cluster, HostRef host, int vmid, std::stop_token stop)
 {
-    const auto end = cluster->clock->now() + kPatience;
+    const auto end = cluster->clock->now() + kLongestTask;
     for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
         CASTELLO_CO_TRY(isFree, cluster->client->isVmidFree(vmid, stop));
         if (isFree) {

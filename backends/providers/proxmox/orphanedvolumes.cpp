@@ -2,18 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/orphanedvolumes.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Engine)
-};
 
 bool isMadeAgain(const Plan &plan, const Step &destroy)
 {

@@ -25,7 +25,7 @@ using namespace std::chrono_literals;
 /// VMIDs that are asked about before a deploy, one request each; the create call reserves one in
 /// any case. All are once one was found taken by a VM that the token may not see.
 constexpr qsizetype kVmidsAsked = 6;
-constexpr std::chrono::seconds kPatience {900}; ///< one change of a configuration
+constexpr std::chrono::seconds kLongestChange {900}; ///< one change of a configuration
 constexpr std::chrono::seconds kSettling {15}; ///< the same when nobody tells: a lock is waited for
 
 StepFunction functionOf(StepKind kind)
@@ -122,7 +122,7 @@ Async<void> adoptVm(ProxmoxPointer cluster,
     tags.removeDuplicates();
     const auto begun = co_await cluster->client->configureClone(spec, tags, vm, stop);
     if (begun) {
-        CASTELLO_CO_CHECK(cluster->client->await(*begun, cluster->clock, kPatience, {}, stop));
+        CASTELLO_CO_CHECK(cluster->client->await(*begun, cluster->clock, kLongestChange, {}, stop));
     } else if (begun.error().code == ErrorCode::UnknownOutcome) {
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kSettling, stop)); // and then look
     } else {

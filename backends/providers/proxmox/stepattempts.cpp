@@ -4,8 +4,7 @@
 
 #include "backends/providers/proxmox/api/proxmoxerror.h"
 #include "backends/providers/proxmox/vmplaces.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
@@ -17,11 +16,6 @@ using namespace std::chrono_literals;
 /// minutes.
 constexpr int kAttempts = 6;
 constexpr Backoff kPause {4s, 60s, 2.0};
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::StepAttempts)
-};
 
 /// Up to as long again, differently for each step: those that met at a lock shall not meet again.
 std::chrono::milliseconds pauseAfter(int attempt, const Step &step)

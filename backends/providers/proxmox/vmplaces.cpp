@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/vmplaces.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -11,16 +11,6 @@ namespace castello {
 namespace {
 
 using namespace std::chrono_literals;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Engine)
-};
-
-struct Attempts
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::StepAttempts)
-};
 
 constexpr Backoff kLook {2s, 10s, 1.3}; ///< at a VM on its way
 
@@ -43,10 +33,9 @@ std::optional<VmPlaceNow> placeIn(const ProxmoxInventory &inventory, int vmid)
 Error tooLongOnItsWay(const VmRef &vm)
 {
     return {ErrorCode::Conflict,
-        Attempts::tr(
-            "VM %1 is still on its way to another host; run again when it has arrived. If "
-            "Proxmox shows no such task, the migration was broken off: have an administrator "
-            "run qm unlock %1 on %2.")
+        Text::tr("VM %1 is still on its way to another host; run again when it has arrived. If "
+                 "Proxmox shows no such task, the migration was broken off: have an administrator "
+                 "run qm unlock %1 on %2.")
             .arg(vm.id, vm.host.host),
         {},
         {}};
@@ -55,10 +44,9 @@ Error tooLongOnItsWay(const VmRef &vm)
 Error hostIsCutOff(const VmRef &vm, const Error &error)
 {
     return {ErrorCode::Unreachable,
-        Attempts::tr(
-            "%1 does not answer the other hosts of its Proxmox cluster, so that nothing can "
-            "be done to VM %2 there, which may run on. See that the host is up and reaches "
-            "the others, then run again.")
+        Text::tr("%1 does not answer the other hosts of its Proxmox cluster, so that nothing can "
+                 "be done to VM %2 there, which may run on. See that the host is up and reaches "
+                 "the others, then run again.")
             .arg(vm.host.host, vm.id),
         error.toString(),
         {}};
@@ -166,7 +154,7 @@ Async<std::optional<HostRef>> goAfterVm(ProxmoxPointer cluster,
             co_return std::unexpected(tooLongOnItsWay({(*place)->host, vm.id}));
         }
         if (notes != nullptr) {
-            notes->report(Attempts::tr("VM %1 to arrive on another host").arg(vm.id));
+            notes->report(Text::tr("VM %1 to arrive on another host").arg(vm.id));
         }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kLook.after(look), stop));
     }

@@ -4,6 +4,7 @@
 
 #include "backends/secrets/age/ageformat.h"
 #include "backends/secrets/primitives.h"
+#include "model/base/text.h"
 
 #include <QRegularExpression>
 
@@ -24,11 +25,6 @@ constexpr qsizetype kSaltBytes = 16;
 constexpr int kHighestWorkFactor = 22;
 constexpr QByteArrayView kX25519Info = "age-encryption.org/v1/X25519";
 const QByteArray kScryptSalt = "age-encryption.org/v1/scrypt"_ba;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Age)
-};
 
 /// The file key from a stanza, nothing when the stanza is for somebody else.
 using Unwrapped = Result<std::optional<Secret>>;

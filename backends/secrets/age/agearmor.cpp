@@ -10,7 +10,7 @@ namespace {
 
 const QByteArray kBegin = "-----BEGIN AGE ENCRYPTED FILE-----"_ba;
 const QByteArray kEnd = "-----END AGE ENCRYPTED FILE-----"_ba;
-constexpr qsizetype kColumns = 64;
+constexpr qsizetype kArmorColumns = 64;
 
 /// Decodes all lines as one base64 text, which must be written in the only right way.
 Result<QByteArray> decodeLines(const QByteArrayList &lines)
@@ -18,7 +18,7 @@ Result<QByteArray> decodeLines(const QByteArrayList &lines)
     for (qsizetype i = 0; i < lines.size(); ++i) {
         const qsizetype size = lines[i].size();
         const bool isLast = i + 1 == lines.size();
-        if (size > kColumns || size == 0 || (!isLast && size < kColumns)) {
+        if (size > kArmorColumns || size == 0 || (!isLast && size < kArmorColumns)) {
             return damaged("armor");
         }
     }
@@ -42,8 +42,8 @@ QByteArray encodeArmor(QByteArrayView file)
 {
     QByteArray text = kBegin + '\n';
     const QByteArray base64 = file.toByteArray().toBase64();
-    for (qsizetype at = 0; at < base64.size(); at += kColumns) {
-        text += base64.sliced(at, std::min(kColumns, base64.size() - at)) + '\n';
+    for (qsizetype at = 0; at < base64.size(); at += kArmorColumns) {
+        text += base64.sliced(at, std::min(kArmorColumns, base64.size() - at)) + '\n';
     }
     return text + kEnd + '\n';
 }

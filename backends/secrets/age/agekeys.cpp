@@ -4,6 +4,7 @@
 
 #include "backends/secrets/age/bech32.h"
 #include "backends/secrets/primitives.h"
+#include "model/base/text.h"
 
 namespace castello {
 
@@ -14,11 +15,6 @@ namespace {
 constexpr qsizetype kKeyBytes = 32;
 const QByteArray kRecipientPrefix = "age"_ba;
 const QByteArray kIdentityPrefix = "age-secret-key-"_ba;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Age)
-};
 
 std::unexpected<Error> refusal(const QString &message)
 {

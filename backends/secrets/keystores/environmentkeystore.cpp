@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/keystores/environmentkeystore.h"
 
+#include "model/base/text.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -10,11 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::EnvironmentKeyStore)
-};
 
 std::unexpected<Error> readOnly(const QString &name)
 {

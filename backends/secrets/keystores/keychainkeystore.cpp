@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/keystores/keychainkeystore.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QCoroSignal>
 #ifdef CASTELLO_HAS_DBUS
 #include <QDBusConnection>
@@ -24,11 +25,6 @@ namespace {
 const QString kService = u"castello"_s;
 /// Long enough for a person to find and type the keychain's password.
 constexpr std::chrono::minutes kPatience {2};
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::KeychainKeyStore)
-};
 
 std::unexpected<Error> explain(QKeychain::Error error, const QString &words)
 {

@@ -5,24 +5,15 @@
 #include "backends/async/pool.h"
 #include "backends/secrets/age/age.h"
 #include "backends/secrets/encryptedfile.h"
+#include "model/base/text.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QFile>
 
 #include <mutex>
 
 namespace castello {
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::PassphraseKeyStore)
-};
-
-} // namespace
 
 /// The file and its passphrase. `entries` and `change` take a second each and block: they run in
 /// the thread pool, one at a time.

@@ -4,6 +4,7 @@
 
 #include "backends/secrets/openssl.h"
 #include "backends/secrets/pki/pki.h"
+#include "model/base/text.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
@@ -21,11 +22,6 @@ namespace {
 constexpr std::chrono::hours kAuthorityValidity {87600};
 constexpr qsizetype kKeyBytes = 32;
 constexpr YamlStyle kTalosStyle {.indent = 4};
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::TalosBundle)
-};
 
 // --- Making
 // ----------------------------------------------------------------------------------------

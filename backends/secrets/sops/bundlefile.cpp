@@ -5,19 +5,13 @@
 #include "backends/async/pool.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/sopsfile.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::BundleFile)
-};
 
 bool isOperator(const QList<AgeIdentity> &identities, const QList<AgeRecipient> &operators)
 {

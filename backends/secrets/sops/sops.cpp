@@ -4,7 +4,9 @@
 
 #include "backends/secrets/age/age.h"
 #include "backends/secrets/openssl.h"
+#include "backends/secrets/sops/refusal.h"
 #include "backends/secrets/sops/sopstree.h"
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -17,16 +19,6 @@ namespace {
 
 constexpr qsizetype kDataKeyBytes = 32;
 const QString kMetadataKey = u"sops"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Sops)
-};
-
-std::unexpected<Error> refusal(const QString &message)
-{
-    return failure(ErrorCode::InvalidInput, message);
-}
 
 // --- Reading
 // ---------------------------------------------------------------------------------------

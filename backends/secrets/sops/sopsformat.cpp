@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/sops/sopsformat.h"
 
+#include "model/base/text.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -19,11 +19,6 @@ namespace {
 
 constexpr int kMostItems = 1000; ///< of a list in the metadata
 constexpr QLatin1StringView kPrefix = "sops_"_L1; ///< of metadata among the lines of a dotenv file
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Sops)
-};
 
 Result<YamlValue> readStructured(QByteArrayView file) // JSON is YAML too
 {

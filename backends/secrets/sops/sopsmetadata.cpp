@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/sops/sopsmetadata.h"
 
-#include <QCoreApplication>
+#include "backends/secrets/sops/refusal.h"
+#include "model/base/text.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -16,11 +18,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 using Rule = SopsSelection::Rule;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Sops)
-};
 
 /// The version whose form we write.
 constexpr QLatin1StringView kVersion = "3.13.2"_L1;
@@ -40,11 +37,6 @@ constexpr std::array kRules {
 
 constexpr std::array kOtherKeys {
     "kms"_L1, "gcp_kms"_L1, "hckms"_L1, "azure_kv"_L1, "hc_vault"_L1, "pgp"_L1};
-
-std::unexpected<Error> refusal(const QString &message)
-{
-    return failure(ErrorCode::InvalidInput, message);
-}
 
 QString textOf(const YamlValue &mapping, QLatin1StringView key)
 {

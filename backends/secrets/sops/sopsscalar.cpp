@@ -3,6 +3,8 @@
 #include "backends/secrets/sops/sopsscalar.h"
 
 #include "backends/secrets/primitives.h"
+#include "backends/secrets/sops/refusal.h"
+#include "model/base/text.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -17,16 +19,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype kInitialVectorBytes = 32; // not the usual 12: SOPS writes 32
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Sops)
-};
-
-std::unexpected<Error> refusal(const QString &message)
-{
-    return failure(ErrorCode::InvalidInput, message);
-}
 
 Result<Scalar> integer(const QString &text)
 {

@@ -17,11 +17,6 @@ namespace {
 const QString kApi = u"image.toolkit.fluxcd.io/v1"_s;
 const QString kSpace = u"flux-system"_s;
 
-YamlValue map(std::initializer_list<std::pair<QString, YamlValue>> entries)
-{
-    return YamlValue::mapping(entries);
-}
-
 /// Where the version begins: after the last colon, unless that belongs to a port.
 qsizetype versionStart(const QString &image)
 {
@@ -42,37 +37,44 @@ YamlValue policy(const QString &name, const App &app)
 {
     return imageObject(u"ImagePolicy"_s,
         name,
-        map({
-            {u"imageRepositoryRef"_s, map({{u"name"_s, name}})},
+        YamlValue::mapping({
+            {u"imageRepositoryRef"_s, YamlValue::mapping({{u"name"_s, name}})},
             {u"filterTags"_s,
-                map({
+                YamlValue::mapping({
                     {u"pattern"_s,
                         u"^%1-[a-f0-9]+-(?P<time>[0-9]+)$"_s.arg(
                             QRegularExpression::escape(app.follow).replace("\\-"_L1, "-"_L1))},
                     {u"extract"_s, u"$time"_s},
                 })},
-            {u"policy"_s, map({{u"numerical"_s, map({{u"order"_s, u"asc"_s}})}})},
+            {u"policy"_s,
+                YamlValue::mapping(
+                    {{u"numerical"_s, YamlValue::mapping({{u"order"_s, u"asc"_s}})}})},
         }));
 }
 
 YamlValue automation(const Castle &castle)
 {
     const QString branch = castle.gitops.workloads->branch;
-    const YamlValue author
-        = map({{u"name"_s, u"Flux"_s}, {u"email"_s, u"flux@%1.invalid"_s.arg(castle.name)}});
+    const YamlValue author = YamlValue::mapping(
+        {{u"name"_s, u"Flux"_s}, {u"email"_s, u"flux@%1.invalid"_s.arg(castle.name)}});
     return imageObject(u"ImageUpdateAutomation"_s,
         castle.name,
-        map({
+        YamlValue::mapping({
             {u"interval"_s, u"5m"_s},
-            {u"sourceRef"_s, map({{u"kind"_s, u"GitRepository"_s}, {u"name"_s, u"flux-system"_s}})},
+            {u"sourceRef"_s,
+                YamlValue::mapping(
+                    {{u"kind"_s, u"GitRepository"_s}, {u"name"_s, u"flux-system"_s}})},
             {u"git"_s,
-                map({
-                    {u"checkout"_s, map({{u"ref"_s, map({{u"branch"_s, branch}})}})},
-                    {u"commit"_s, map({{u"author"_s, author}})},
-                    {u"push"_s, map({{u"branch"_s, branch}})},
+                YamlValue::mapping({
+                    {u"checkout"_s,
+                        YamlValue::mapping(
+                            {{u"ref"_s, YamlValue::mapping({{u"branch"_s, branch}})}})},
+                    {u"commit"_s, YamlValue::mapping({{u"author"_s, author}})},
+                    {u"push"_s, YamlValue::mapping({{u"branch"_s, branch}})},
                 })},
             {u"update"_s,
-                map({{u"path"_s, u"./apps/"_s + castle.name}, {u"strategy"_s, u"Setters"_s}})},
+                YamlValue::mapping(
+                    {{u"path"_s, u"./apps/"_s + castle.name}, {u"strategy"_s, u"Setters"_s}})},
         }));
 }
 
@@ -114,7 +116,8 @@ QList<YamlValue> imageUpdateObjects(const Castle &castle)
         if (!app.follow.isEmpty()) {
             objects.append(imageObject(u"ImageRepository"_s,
                 name,
-                map({{u"image"_s, imageName(app.image)}, {u"interval"_s, u"5m"_s}})));
+                YamlValue::mapping(
+                    {{u"image"_s, imageName(app.image)}, {u"interval"_s, u"5m"_s}})));
             objects.append(policy(name, app));
         }
     }

@@ -18,7 +18,7 @@ namespace {
 
 using Value = std::optional<YamlValue>;
 
-constexpr int kDeepest = 60; ///< brackets in brackets
+constexpr int kDeepestBracket = 60; ///< brackets in brackets
 constexpr qsizetype kLongestText = 100'000;
 constexpr int kLargestValue = 10'000; ///< lists in lists, counted with what is in them
 constexpr double kLargestWhole = 9e15; ///< what a double tells apart
@@ -215,7 +215,7 @@ private:
 
     Value condition()
     {
-        if (++m_depth > kDeepest) {
+        if (++m_depth > kDeepestBracket) {
             m_isWrong = true;
             m_at = m_tokens.size();
         }
@@ -404,7 +404,7 @@ private:
                 return std::nullopt; // %{ if … }
             } else if (rest.startsWith(u"${")) {
                 const qsizetype end = closingBrace(rest);
-                const Value part = end < 0 || m_depth > kDeepest
+                const Value part = end < 0 || m_depth > kDeepestBracket
                     ? std::nullopt
                     : Evaluator(
                           readHclTokens(rest.first(end).sliced(2).toString()), m_scope, m_depth + 1)

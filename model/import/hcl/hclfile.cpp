@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kDeepest = 50; ///< blocks in blocks; real ones have four
+constexpr int kDeepestBlock = 50; ///< blocks in blocks; real ones have four
 
 class Parser
 {
@@ -34,7 +34,7 @@ public:
                 ++m_at;
                 return block;
             }
-            if (m_tokens.at(m_at).kind != HclToken::Kind::Identifier || depth > kDeepest) {
+            if (m_tokens.at(m_at).kind != HclToken::Kind::Identifier || depth > kDeepestBlock) {
                 return wrong(m_tokens.at(m_at).line);
             }
             const HclToken name = m_tokens.at(m_at++);

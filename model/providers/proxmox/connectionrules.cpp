@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/edit/alterations.h"
 #include "model/providers/providerkind.h"
 #include "model/providers/proxmox/proxmoxrules.h"
 #include "model/validate/quickfixes.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -15,11 +15,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct MachineRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// By its form: PEM or its base64 alone, DER inside. Whether it can be used is known when it is.
 bool isCertificate(const QString &text)
@@ -39,7 +34,7 @@ quickfix::Fix addBridge(const Castle &castle, const QString &provider, const QSt
         connectProviders(after, group);
     }
     const QString bridge = networkAt(after.providers.value(provider), network);
-    return quickfix::ifChanged(MachineRulesText::tr("Use %1").arg(bridge), castle, after);
+    return quickfix::ifChanged(Text::tr("Use %1").arg(bridge), castle, after);
 }
 
 } // namespace
@@ -55,22 +50,21 @@ void checkConnections(const Castle &castle, Findings &findings)
         if (!url.match(provider.url).hasMatch()) {
             findings.error("provider-url",
                 path + QStringList {u"url"_s},
-                MachineRulesText::tr("This is not the address of a Proxmox server; write it like "
-                                     "https://192.168.1.10:8006"));
+                Text::tr("This is not the address of a Proxmox server; write it like "
+                         "https://192.168.1.10:8006"));
         }
         if (!provider.fingerprint.isEmpty()
             && !fingerprint.match(provider.fingerprint).hasMatch()) {
             findings.error("provider-fingerprint",
                 path + QStringList {u"fingerprint"_s},
-                MachineRulesText::tr(
-                    "This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal "
-                    "digits with colons"));
+                Text::tr("This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal "
+                         "digits with colons"));
         }
         if (!provider.authority.isEmpty() && !isCertificate(provider.authority)) {
             findings.error("provider-authority",
                 path + QStringList {u"authority"_s},
-                MachineRulesText::tr("This is not a certificate; write what stands in "
-                                     "/etc/pve/pve-root-ca.pem of the server"));
+                Text::tr("This is not a certificate; write what stands in "
+                         "/etc/pve/pve-root-ca.pem of the server"));
         }
     }
     for (const Group &group : castle.groups) {
@@ -80,8 +74,7 @@ void checkConnections(const Castle &castle, Findings &findings)
                 if (provider != providers.cend() && provider->bridges.value(network).isEmpty()) {
                     findings.error("bridge-missing",
                         {u"providers"_s, host.provider, u"bridges"_s},
-                        MachineRulesText::tr(
-                            "“%1” is used by “%2”, and there is no bridge for it here")
+                        Text::tr("“%1” is used by “%2”, and there is no bridge for it here")
                             .arg(network, group.key),
                         {},
                         addBridge(castle, host.provider, network));

@@ -11,7 +11,7 @@ namespace {
 /// Source: Proxmox VE API, vmid of POST /nodes/{node}/qemu.
 constexpr int kLowestVmid = 100;
 constexpr int kHighestVmid = 999999999;
-constexpr int kFirstVmid = 400; ///< leaves the low ones to what people make by hand
+constexpr int kFirstSuggestedVmid = 400; ///< leaves the low ones to what people make by hand
 
 bool meets(const VmidRange &range, const VmidRange &other)
 {
@@ -35,7 +35,7 @@ int usualVmidCount(MachineRole role)
 
 VmidRange freeVmids(const Castle &castle, int count)
 {
-    QList<int> starts {kFirstVmid};
+    QList<int> starts {kFirstSuggestedVmid};
     for (const Group &group : castle.groups) {
         starts.append(group.proxmox.vmids.last + 1);
     }
@@ -43,7 +43,8 @@ VmidRange freeVmids(const Castle &castle, int count)
     starts.append(kLowestVmid);
     for (const int start : std::as_const(starts)) {
         const VmidRange range {start, start + count - 1};
-        if (start >= kFirstVmid && range.last <= kHighestVmid && isFree(castle, range, {})) {
+        if (start >= kFirstSuggestedVmid && range.last <= kHighestVmid
+            && isFree(castle, range, {})) {
             return range;
         }
     }

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/providers/proxmox/newprovider.h"
 
+#include "model/base/text.h"
 #include "model/castle/addressuse.h"
 #include "model/edit/castlechange.h"
 #include "model/edit/freeplaces.h"
 #include "model/edit/itempath.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -18,11 +18,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct ImportText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Importing)
-};
 
 /// An address that stands for a server of a person's own, and that nothing in the castle has.
 QString usualServer(const Castle &castle)
@@ -42,13 +37,13 @@ QString usualServer(const Castle &castle)
 QString whatIsMissing(const ProxmoxSettings &provider)
 {
     if (provider.hosts.isEmpty()) {
-        return ImportText::tr("Choose at least one host");
+        return Text::tr("Choose at least one host");
     }
     if (provider.pool.isEmpty()) {
-        return ImportText::tr("Name the resource pool for the machines");
+        return Text::tr("Name the resource pool for the machines");
     }
     if (provider.diskStorage.isEmpty() || provider.imageStorage.isEmpty()) {
-        return ImportText::tr("Choose a storage for the disks and one for the images");
+        return Text::tr("Choose a storage for the disks and one for the images");
     }
     return {};
 }
@@ -75,7 +70,7 @@ Result<Addition> importProvider(
     static const QRegularExpression name(uR"(\A[A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?\z)"_s);
     if (!name.match(key).hasMatch()) {
         return failure(ErrorCode::InvalidInput,
-            ImportText::tr("“%1” cannot be a provider's name; take letters, digits and hyphens")
+            Text::tr("“%1” cannot be a provider's name; take letters, digits and hyphens")
                 .arg(key));
     }
     if (const QString missing = whatIsMissing(provider); !missing.isEmpty()) {
@@ -91,7 +86,7 @@ Result<Addition> importProvider(
         }
     }
     const DocumentChange change = changeBetween(
-        ImportText::tr("Import %n host(s) of %1", nullptr, int(provider.hosts.size())).arg(key),
+        Text::tr("Import %n host(s) of %1", nullptr, int(provider.hosts.size())).arg(key),
         castle,
         after);
     return Addition {change, providerPath(key)};

@@ -2,23 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/providers/proxmox/proxmoxkeys.h"
 
+#include "model/base/text.h"
 #include "model/castle/providerkeys.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello::grammar {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct ReaderText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CastleReader)
-};
-
-} // namespace
 
 template <>
 inline constexpr auto kNames<ImagePath> = std::to_array<Name<ImagePath>>({
@@ -47,9 +38,8 @@ static bool read(const Cursor &cursor, VmidRange &target)
     const int last = match.hasCaptured(2) ? match.captured(2).toInt() : first;
     if (!match.hasMatch() || last < first) {
         cursor.report(QStringLiteral("bad-value"),
-            ReaderText::tr(
-                "“%1” is not a range of VMIDs; write the first and the last, for example "
-                "420-499")
+            Text::tr("“%1” is not a range of VMIDs; write the first and the last, for example "
+                     "420-499")
                 .arg(*text));
         return false;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/providers/proxmox/proxmoxkind.h"
 
+#include "model/base/text.h"
 #include "model/providers/proxmox/failures.h"
 #include "model/providers/proxmox/freevmids.h"
 #include "model/providers/proxmox/newprovider.h"
@@ -9,18 +10,11 @@
 #include "model/providers/proxmox/proxmoxplanner.h"
 #include "model/providers/proxmox/proxmoxrules.h"
 
-#include <QCoreApplication>
-
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 ProviderWords words()
 {

@@ -2,24 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/providers/proxmox/proxmoxplanner.h"
 
+#include "model/base/text.h"
 #include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
 #include "model/providers/proxmox/vmdrift.h"
 #include "model/providers/proxmox/vmids.h"
 
-#include <QCoreApplication>
-
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Planner)
-};
 
 bool isCloned(const PlanDraft &draft, const HostRef &host)
 {

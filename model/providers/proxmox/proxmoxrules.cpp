@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/providers/proxmox/proxmoxrules.h"
 
+#include "model/base/text.h"
 #include "model/validate/quickfixes.h"
-
-#include <QCoreApplication>
 
 #include <array>
 
@@ -13,11 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 constexpr std::array kEntries = std::to_array<RuleEntry>({
     {"bridge-missing",

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 #include "model/providers/proxmox/proxmoxrules.h"
 #include "model/validate/quickfixes.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace castello {
@@ -12,11 +12,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct TemplateRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// Hosts of a provider on which machines are placed, each once.
 QStringList usedHosts(const Castle &castle, const QString &provider)
@@ -45,12 +40,12 @@ void refuseBoth(const QStringList &path, const QString &key, Findings &findings)
     const QStringList other = path + QStringList {key};
     findings.error("template-and-image",
         other,
-        TemplateRulesText::tr(
+        Text::tr(
             "The machines are cloned from a template, so that “%1” has no meaning; remove one of "
             "the two")
             .arg(key),
         {},
-        quickfix::remove(other, TemplateRulesText::tr("Remove “%1”").arg(key)));
+        quickfix::remove(other, Text::tr("Remove “%1”").arg(key)));
 }
 
 void checkTemplate(
@@ -64,18 +59,18 @@ void checkTemplate(
     if (!name.match(provider.templateVm).hasMatch()) {
         findings.error("template-name",
             place,
-            TemplateRulesText::tr("“%1” cannot be the name of a template; write its name, or its "
-                                  "VMID")
+            Text::tr("“%1” cannot be the name of a template; write its name, or its "
+                     "VMID")
                 .arg(provider.templateVm));
     }
     const QStringList hosts = usedHosts(castle, key);
     if (digits.match(provider.templateVm).hasMatch() && hosts.size() > 1) {
         findings.error("template-one-host",
             place,
-            TemplateRulesText::tr("VMID %1 is on one host, and there are machines on %2")
+            Text::tr("VMID %1 is on one host, and there are machines on %2")
                 .arg(provider.templateVm, hosts.join(u", "_s)),
-            TemplateRulesText::tr("a clone comes to be where its template is: make one on each of "
-                                  "these hosts, and write the name that all of them have"));
+            Text::tr("a clone comes to be where its template is: make one on each of "
+                     "these hosts, and write the name that all of them have"));
     }
     if (provider.image != ImagePath::Auto) {
         refuseBoth(path, u"image"_s, findings);
@@ -97,9 +92,9 @@ void checkTemplates(const Castle &castle, Findings &findings)
             const QStringList path {u"providers"_s, key, u"linkedClone"_s};
             findings.warning("linked-clone-unused",
                 path,
-                TemplateRulesText::tr("Without a template nothing is cloned"),
+                Text::tr("Without a template nothing is cloned"),
                 {},
-                quickfix::remove(path, TemplateRulesText::tr("Remove “linkedClone”")));
+                quickfix::remove(path, Text::tr("Remove “linkedClone”")));
         }
     }
 }

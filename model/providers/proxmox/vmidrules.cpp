@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/edit/alterations.h"
 #include "model/providers/proxmox/freevmids.h"
 #include "model/providers/proxmox/proxmoxrules.h"
 #include "model/validate/quickfixes.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -14,11 +13,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-struct MachineRulesText
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Validate)
-};
 
 /// Source: Proxmox VE API, vmid of POST /nodes/{node}/qemu.
 constexpr int kFirstVmid = 100;
@@ -36,9 +30,8 @@ quickfix::Fix takeFreeVmids(const Castle &castle, const QString &group)
     Castle after = castle;
     Group &changed = *groupAt(after, group);
     changed.proxmox.vmids = grownVmids(castle, changed, std::max(changed.count, 1));
-    return quickfix::ifChanged(MachineRulesText::tr("Use %1-%2")
-                                   .arg(changed.proxmox.vmids.first)
-                                   .arg(changed.proxmox.vmids.last),
+    return quickfix::ifChanged(
+        Text::tr("Use %1-%2").arg(changed.proxmox.vmids.first).arg(changed.proxmox.vmids.last),
         castle,
         after);
 }
@@ -54,17 +47,14 @@ void checkVmids(const Castle &castle, Findings &findings)
         if (group.proxmox.vmids.first < kFirstVmid || group.proxmox.vmids.last > kLastVmid) {
             findings.error("vmids-bounds",
                 path,
-                MachineRulesText::tr("Proxmox has VMIDs from %1 to %2")
-                    .arg(kFirstVmid)
-                    .arg(kLastVmid),
+                Text::tr("Proxmox has VMIDs from %1 to %2").arg(kFirstVmid).arg(kLastVmid),
                 {},
                 takeFreeVmids(castle, group.key));
         }
         if (group.proxmox.vmids.last - group.proxmox.vmids.first + 1 < group.count) {
             findings.error("vmids-too-few",
                 path,
-                MachineRulesText::tr(
-                    "This range is too small for %n machine(s)", nullptr, group.count),
+                Text::tr("This range is too small for %n machine(s)", nullptr, group.count),
                 {},
                 takeFreeVmids(castle, group.key));
         }
@@ -74,7 +64,7 @@ void checkVmids(const Castle &castle, Findings &findings)
             if (overlap && shareAProvider(group, other)) {
                 findings.error("vmids-overlap",
                     path,
-                    MachineRulesText::tr("“%1” has VMID %2 as well; take ranges that do not meet")
+                    Text::tr("“%1” has VMID %2 as well; take ranges that do not meet")
                         .arg(other.key)
                         .arg(std::max(group.proxmox.vmids.first, other.proxmox.vmids.first)),
                     {},

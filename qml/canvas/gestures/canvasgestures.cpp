@@ -4,6 +4,7 @@
 
 #include "qml/canvas/models/canvasviewmodel.h"
 #include "qml/canvas/models/paletteentries.h"
+#include "qml/canvas/scene/scenemetrics.h"
 
 #include <algorithm>
 #include <cmath>
@@ -11,8 +12,6 @@
 namespace castello {
 
 namespace {
-
-constexpr double kGrid = 20;
 
 QPointF onGrid(const QPointF &point)
 {

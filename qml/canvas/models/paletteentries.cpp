@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/models/paletteentries.h"
 
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -13,11 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Palette)
-};
 
 constexpr QSizeF kMachines {418, 62};
 constexpr QSizeF kService {190, 56};

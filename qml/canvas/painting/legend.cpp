@@ -2,20 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/painting/legend.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QLocale>
 #include <QMap>
 
 namespace castello {
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Legend)
-};
-
-} // namespace
 
 QList<LegendEntry> legendOf(const QList<CanvasItem> &items)
 {

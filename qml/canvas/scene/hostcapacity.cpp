@@ -2,18 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/hostcapacity.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CanvasScene)
-};
 
 /// Of one resource, in cores or MiB.
 struct Shares

@@ -2,22 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/hostitems.h"
 
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 #include "qml/canvas/scene/hostcapacity.h"
 #include "qml/canvas/scene/scenemetrics.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CanvasScene)
-};
 
 CanvasItem hostItem(const SceneInput &input, const HostDrawing &drawing, const QPointF &place)
 {

@@ -2,16 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/itemtip.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello {
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CanvasScene)
-};
 
 QString joined(QStringList lines)
 {

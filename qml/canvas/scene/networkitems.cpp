@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/networkitems.h"
 
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 #include "qml/canvas/scene/automaticlayout.h"
 #include "qml/canvas/scene/scenemetrics.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CanvasScene)
-};
 
 constexpr double kParallelLines = 12; // between the lines of one column to several networks
 

@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/serviceitems.h"
 
+#include "model/base/text.h"
 #include "model/generate/storagemachines.h"
 #include "qml/canvas/scene/automaticlayout.h"
 #include "qml/canvas/scene/scenemetrics.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::CanvasScene)
-};
 
 /// Things that need each other, side by side, and the network that the first one hangs from (may be
 /// empty).

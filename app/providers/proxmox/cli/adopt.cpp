@@ -4,9 +4,9 @@
 #include "app/cli/opencastle.h"
 #include "backends/engine/adoption.h"
 #include "backends/engine/engine.h"
+#include "model/base/text.h"
 #include "model/plan/planjson.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 
 namespace castello::cli {
@@ -14,11 +14,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 /// What a person must know of the VM to say yes.
 void show(const Adoption &adoption, const Console &console)

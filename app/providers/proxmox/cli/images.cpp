@@ -5,8 +5,8 @@
 #include "backends/engine/site.h"
 #include "backends/providers/proxmox/images/imagecache.h"
 #include "backends/providers/proxmox/proxmoxprovider.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QLocale>
 
@@ -15,11 +15,6 @@ namespace castello::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 QJsonObject toJson(const CachedImage &image)
 {

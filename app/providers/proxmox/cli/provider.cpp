@@ -9,10 +9,10 @@
 #include "backends/providers/proxmox/openproxmox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/survey.h"
+#include "model/base/text.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/proxmoxsettings.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QLocale>
 
@@ -24,11 +24,6 @@ namespace {
 
 constexpr auto kPatience = std::chrono::seconds(15); ///< for a handshake
 const QString kUsualToken = u"castello@pve!app"_s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::cli)
-};
 
 bool isTokenName(const QString &name)
 {

@@ -5,9 +5,8 @@
 #include "backends/http/httpclient.h"
 #include "backends/providers/proxmox/keeplogin.h"
 #include "backends/secrets/keystores/operatoridentity.h"
+#include "model/base/text.h"
 #include "model/providers/proxmox/proxmoxsettings.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
@@ -16,11 +15,6 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kPatience = 15s; ///< for a handshake
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::ProviderConnector)
-};
 
 /// Every connection to a provider goes where its address says.
 std::shared_ptr<const AddressMap> directly()

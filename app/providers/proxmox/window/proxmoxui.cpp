@@ -3,20 +3,14 @@
 #include "app/providers/proxmox/window/proxmoxui.h"
 
 #include "app/providers/proxmox/window/providerdialog.h"
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
-
-#include <QCoreApplication>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 ConnectDialog *makeDialog(Workspace *workspace, const QString &key, QWidget *parent)
 {

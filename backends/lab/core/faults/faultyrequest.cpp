@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The parts of a path below /api2/json.
-QList<QByteArray> partsOf(const ApiRequest &request)
+QList<QByteArray> partsOfRequest(const ApiRequest &request)
 {
     return request.path.split('/').mid(3);
 }
@@ -31,7 +31,7 @@ int vmidOf(const ApiRequest &request)
             }
         }
     }
-    const QList<QByteArray> parts = partsOf(request);
+    const QList<QByteArray> parts = partsOfRequest(request);
     return parts.value(2) == "qemu" ? parts.value(3).toInt() : 0;
 }
 
@@ -42,7 +42,7 @@ void steal(World &world, const ApiRequest &request)
     if (vmid == 0 || world.vms.contains(vmid) || world.hosts.isEmpty()) {
         return;
     }
-    const QList<QByteArray> parts = partsOf(request);
+    const QList<QByteArray> parts = partsOfRequest(request);
     const QString named = QString::fromUtf8(parts.value(1));
     const bool isKnown = parts.value(0) == "nodes" && world.hosts.contains(named);
     Vm vm;
@@ -59,8 +59,8 @@ void steal(World &world, const ApiRequest &request)
 ApiResponse lockTimeout(const ApiRequest &request)
 {
     const int vmid = vmidOf(request);
-    const bool isCreate = request.method == "POST" && partsOf(request).value(2) == "qemu"
-        && partsOf(request).size() == 3;
+    const bool isCreate = request.method == "POST" && partsOfRequest(request).value(2) == "qemu"
+        && partsOfRequest(request).size() == 3;
     const QString text = lockTimeoutText(vmid);
     return errorResponse(500, isCreate ? u"unable to create VM %1 - "_s.arg(vmid) + text : text);
 }

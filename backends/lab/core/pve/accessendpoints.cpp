@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void version(ApiCall &call)
+void getApiVersion(ApiCall &call)
 {
     call.respond(dataResponse(versionObject(*call.world)));
 }
@@ -67,7 +67,7 @@ QJsonObject versionObject(const World &world)
 QList<ApiEndpoint> accessEndpoints()
 {
     return {
-        {"GET", u"/version"_s, false, {}, {}, version},
+        {"GET", u"/version"_s, false, {}, {}, getApiVersion},
         {"GET",
             u"/access/permissions"_s,
             false,

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QStringList words(const QString &list)
+QStringList listedNames(const QString &list)
 {
     return list.split(QRegularExpression(u"[,; ]+"_s), Qt::SkipEmptyParts);
 }
@@ -47,7 +47,7 @@ void readRole(ApiCall &call)
 /// Whether every privilege that is named is one of this release; answers when not.
 bool knowsPrivileges(ApiCall &call)
 {
-    for (const QString &privilege : words(call.value(u"privs"_s))) {
+    for (const QString &privilege : listedNames(call.value(u"privs"_s))) {
         if (!call.world->release.hasPrivilege(privilege)) {
             call.respond(verificationResponse(
                 {{u"privs"_s, u"invalid format - invalid privilege '%1'\n"_s.arg(privilege)}}));
@@ -67,7 +67,7 @@ void createRole(ApiCall &call)
         call.respond(
             errorResponse(500, u"create role failed: role '%1' already exists"_s.arg(role)));
     } else {
-        call.world->access.roles.set(role, words(call.value(u"privs"_s)));
+        call.world->access.roles.set(role, listedNames(call.value(u"privs"_s)));
         call.respond(dataResponse({}));
     }
 }
@@ -86,7 +86,7 @@ void updateRole(ApiCall &call)
         return;
     }
     const QStringList kept = call.isSet(u"append"_s) ? roles.privileges(role) : QStringList();
-    roles.set(role, kept + words(call.value(u"privs"_s)));
+    roles.set(role, kept + listedNames(call.value(u"privs"_s)));
     call.respond(dataResponse({}));
 }
 
@@ -144,20 +144,20 @@ QStringList subjectsOf(const ApiCall &call, QString *error)
 {
     const Access &access = call.world->access;
     QStringList subjects;
-    for (const QString &user : words(call.value(u"users"_s))) {
+    for (const QString &user : listedNames(call.value(u"users"_s))) {
         if (!access.users.contains(user)) {
             *error = u"user '%1' does not exist"_s.arg(user);
         }
         subjects << user;
     }
-    for (const QString &token : words(call.value(u"tokens"_s))) {
+    for (const QString &token : listedNames(call.value(u"tokens"_s))) {
         const Identity who = Identity::parse(token);
         if (!access.users.value(who.user).tokens.contains(who.tokenId)) {
             *error = u"no such token '%1' for user '%2'"_s.arg(who.tokenId, who.user);
         }
         subjects << token;
     }
-    for (const QString &group : words(call.value(u"groups"_s))) {
+    for (const QString &group : listedNames(call.value(u"groups"_s))) {
         if (!access.groups.contains(group)) {
             *error = u"group '%1' does not exist"_s.arg(group);
         }
@@ -181,7 +181,7 @@ void updateAcl(ApiCall &call)
             {{u"users"_s, u"either 'users', 'groups' or 'tokens' is required."_s}}));
         return;
     }
-    const QStringList roles = words(call.value(u"roles"_s));
+    const QStringList roles = listedNames(call.value(u"roles"_s));
     for (const QString &role : roles) {
         if (!access.roles.contains(role)) {
             error = u"role '%1' does not exist"_s.arg(role);
@@ -211,7 +211,7 @@ void updateAcl(ApiCall &call)
 
 QString checkPrivileges(const QString &, const QString &value)
 {
-    for (const QString &privilege : words(value)) {
+    for (const QString &privilege : listedNames(value)) {
         if (!Roles::allPrivileges().contains(privilege) && privilege != u"VM.Monitor") {
             return u"invalid privilege '%1'"_s.arg(privilege);
         }

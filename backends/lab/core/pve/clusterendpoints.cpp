@@ -167,12 +167,12 @@ void vnets(ApiCall &call)
 }
 
 /// Of zones, which nobody has defined.
-void emptyList(ApiCall &call)
+void noneInCluster(ApiCall &call)
 {
     call.respond(dataResponse(QJsonArray()));
 }
 
-void status(ApiCall &call)
+void getClusterStatus(ApiCall &call)
 {
     QJsonArray list;
     for (const Host &host : std::as_const(call.world->hosts)) {
@@ -214,9 +214,14 @@ QList<ApiEndpoint> clusterEndpoints()
             ruleMap(sdnRules()
                 + QList<ParameterRule> {{.name = u"type"_s,
                     .choices = u"evpn faucet qinq simple vlan vxlan"_s.split(u' ')}}),
-            emptyList},
+            noneInCluster},
         {"GET", u"/cluster/sdn/vnets"_s, false, {}, ruleMap(sdnRules()), vnets},
-        {"GET", u"/cluster/status"_s, true, RightRule {u"/"_s, {u"Sys.Audit"_s}}, {}, status},
+        {"GET",
+            u"/cluster/status"_s,
+            true,
+            RightRule {u"/"_s, {u"Sys.Audit"_s}},
+            {},
+            getClusterStatus},
     };
 }
 

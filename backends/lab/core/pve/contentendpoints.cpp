@@ -47,7 +47,7 @@ QJsonObject describe(const Storage &storage, const QString &name, const Volume &
     return entry;
 }
 
-void list(ApiCall &call)
+void getVolumes(ApiCall &call)
 {
     const Storage *storage = storageOf(call);
     if (storage == nullptr) {
@@ -63,7 +63,7 @@ void list(ApiCall &call)
     call.respond(dataResponse(volumes));
 }
 
-void read(ApiCall &call)
+void getVolume(ApiCall &call)
 {
     const QString volumeId = call.value(u"volume"_s);
     const Volume *volume = call.world->findVolume(call.host(), volumeId);
@@ -84,7 +84,7 @@ void read(ApiCall &call)
 }
 
 /// An empty disk, for a VM that need not be there.
-void create(ApiCall &call)
+void postVolume(ApiCall &call)
 {
     Storage *storage = storageOf(call);
     if (storage == nullptr) {
@@ -137,7 +137,7 @@ void importMetadata(ApiCall &call)
     }
 }
 
-void remove(ApiCall &call)
+void deleteVolume(ApiCall &call)
 {
     const QString path = u"/storage/"_s + call.value(u"storage"_s);
     const QString volume = call.value(u"volume"_s);
@@ -174,7 +174,7 @@ QList<ApiEndpoint> contentEndpoints()
             look,
             ruleMap({{.name = u"content"_s},
                 {.name = u"vmid"_s, .type = ParameterType::Integer, .format = checkVmid}}),
-            list},
+            getVolumes},
         {"POST",
             all,
             true,
@@ -188,15 +188,15 @@ QList<ApiEndpoint> contentEndpoints()
                     .type = ParameterType::Integer,
                     .isOptional = false,
                     .format = checkVmid}}),
-            create},
+            postVolume},
         {"GET",
             u"/nodes/{node}/storage/{storage}/import-metadata"_s,
             true,
             look,
             ruleMap({{.name = u"volume"_s, .isOptional = false}}),
             importMetadata},
-        {"GET", all + u"/{volume}"_s, true, look, {}, read},
-        {"DELETE", all + u"/{volume}"_s, true, {}, ruleMap({delay}), remove},
+        {"GET", all + u"/{volume}"_s, true, look, {}, getVolume},
+        {"DELETE", all + u"/{volume}"_s, true, {}, ruleMap({delay}), deleteVolume},
     };
 }
 

@@ -46,7 +46,7 @@ bool isResource(ApiCall &call, const QString &error)
     return isKnown;
 }
 
-void list(ApiCall &call)
+void getHaResources(ApiCall &call)
 {
     QJsonArray resources;
     for (const auto &[vmid, resource] : call.world->ha.resources().asKeyValueRange()) {
@@ -57,7 +57,7 @@ void list(ApiCall &call)
     call.respond(dataResponse(resources));
 }
 
-void read(ApiCall &call)
+void getHaResource(ApiCall &call)
 {
     if (isResource(call, u"no such resource 'vm:%1'"_s)) {
         const int vmid = vmidOf(call);
@@ -65,7 +65,7 @@ void read(ApiCall &call)
     }
 }
 
-void add(ApiCall &call)
+void postHaResource(ApiCall &call)
 {
     const int vmid = vmidOf(call);
     if (!call.world->vms.contains(vmid)) {
@@ -79,7 +79,7 @@ void add(ApiCall &call)
     }
 }
 
-void change(ApiCall &call)
+void putHaResource(ApiCall &call)
 {
     if (!isResource(call, u"no such resource 'vm:%1'"_s)) {
         return;
@@ -96,7 +96,7 @@ void change(ApiCall &call)
     call.respond(dataResponse({}));
 }
 
-void remove(ApiCall &call)
+void deleteHaResource(ApiCall &call)
 {
     if (isResource(call, u"cannot delete service 'vm:%1', not HA managed!"_s)) {
         call.world->ha.remove(vmidOf(call));
@@ -104,7 +104,7 @@ void remove(ApiCall &call)
     }
 }
 
-void status(ApiCall &call)
+void getHaStatus(ApiCall &call)
 {
     const World &world = *call.world;
     const QString host = world.hosts.isEmpty() ? QString() : world.hosts.firstKey();
@@ -159,13 +159,13 @@ QList<ApiEndpoint> haEndpoints()
     const QStringList types {u"ct"_s, u"vm"_s};
     const QString one = u"/cluster/ha/resources/{sid}"_s;
     return {
-        {"GET", u"/cluster/ha/status/current"_s, false, {}, {}, status},
+        {"GET", u"/cluster/ha/status/current"_s, false, {}, {}, getHaStatus},
         {"GET",
             u"/cluster/ha/resources"_s,
             false,
             audit,
             ruleMap({{.name = u"type"_s, .choices = types}}),
-            list},
+            getHaResources},
         {"POST",
             u"/cluster/ha/resources"_s,
             true,
@@ -175,8 +175,8 @@ QList<ApiEndpoint> haEndpoints()
                                             .isOptional = false,
                                             .format = checkResourceId},
                     {.name = u"type"_s, .choices = types}}),
-            add},
-        {"GET", one, false, audit, {}, read},
+            postHaResource},
+        {"GET", one, false, audit, {}, getHaResource},
         {"PUT",
             one,
             true,
@@ -184,13 +184,13 @@ QList<ApiEndpoint> haEndpoints()
             ruleMap(settings()
                 + QList<ParameterRule> {{.name = u"delete"_s, .maximumLength = 4096},
                     {.name = u"digest"_s, .maximumLength = 64}}),
-            change},
+            putHaResource},
         {"DELETE",
             one,
             true,
             console,
             ruleMap({{.name = u"purge"_s, .type = ParameterType::Boolean}}),
-            remove},
+            deleteHaResource},
     };
 }
 

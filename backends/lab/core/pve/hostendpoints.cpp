@@ -46,7 +46,7 @@ void hosts(ApiCall &call)
     call.respond(dataResponse(list));
 }
 
-void status(ApiCall &call)
+void getHostStatus(ApiCall &call)
 {
     const Host host = call.world->hosts.value(call.host());
     const qint64 total = host.memory.count * 1024 * 1024;
@@ -175,13 +175,13 @@ void certificates(ApiCall &call)
     call.respond(dataResponse(call.world->certificates));
 }
 
-void version(ApiCall &call)
+void getHostVersion(ApiCall &call)
 {
     call.respond(dataResponse(versionObject(*call.world)));
 }
 
 /// The lab has no containers and no networks of its own definition.
-void emptyList(ApiCall &call)
+void noneOnHost(ApiCall &call)
 {
     call.respond(dataResponse(QJsonArray()));
 }
@@ -201,7 +201,7 @@ QList<ApiEndpoint> hostEndpoints()
             false,
             RightRule {u"/nodes/{node}"_s, {u"Sys.Audit"_s}},
             {},
-            status},
+            getHostStatus},
         {"GET",
             u"/nodes/{node}/network"_s,
             false,
@@ -210,10 +210,10 @@ QList<ApiEndpoint> hostEndpoints()
             network},
         {"GET", u"/nodes/{node}/network/{iface}"_s, false, look, {}, networkInterface},
         {"GET", u"/nodes/{node}/dns"_s, false, look, {}, dns},
-        {"GET", u"/nodes/{node}/version"_s, false, {}, {}, version},
+        {"GET", u"/nodes/{node}/version"_s, false, {}, {}, getHostVersion},
         {"GET", u"/nodes/{node}/certificates/info"_s, false, {}, {}, certificates},
-        {"GET", u"/nodes/{node}/lxc"_s, true, {}, {}, emptyList},
-        {"GET", u"/nodes/{node}/sdn/zones"_s, true, {}, {}, emptyList},
+        {"GET", u"/nodes/{node}/lxc"_s, true, {}, {}, noneOnHost},
+        {"GET", u"/nodes/{node}/sdn/zones"_s, true, {}, {}, noneOnHost},
     };
 }
 

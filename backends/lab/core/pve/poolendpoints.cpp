@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void list(ApiCall &call)
+void getPools(ApiCall &call)
 {
     const QString wanted = call.value(u"poolid"_s);
     if (!wanted.isEmpty() && !call.may(u"/pool/"_s + wanted, u"Pool.Audit"_s)) {
@@ -49,17 +49,17 @@ void list(ApiCall &call)
 }
 
 /// The older call for one pool.
-void read(ApiCall &call)
+void getPool(ApiCall &call)
 {
     ApiCall one = call;
     one.respond = [respond = call.respond](ApiResponse answer) {
         const QJsonValue pools = QJsonDocument::fromJson(answer.body).object()[u"data"_s];
         respond(answer.status == 200 ? dataResponse(pools[0]) : answer);
     };
-    list(one);
+    getPools(one);
 }
 
-void create(ApiCall &call)
+void postPool(ApiCall &call)
 {
     const QString name = call.value(u"poolid"_s);
     if (name.isEmpty() || !name[0].isLetter()) {
@@ -74,7 +74,7 @@ void create(ApiCall &call)
     }
 }
 
-void update(ApiCall &call)
+void putPool(ApiCall &call)
 {
     const auto pool = call.world->pools.find(call.value(u"poolid"_s));
     if (pool == call.world->pools.end()) {
@@ -102,7 +102,7 @@ void update(ApiCall &call)
     call.respond(dataResponse({}));
 }
 
-void remove(ApiCall &call)
+void deletePool(ApiCall &call)
 {
     const QString name = call.value(u"poolid"_s);
     const auto pool = call.world->pools.constFind(name);
@@ -134,14 +134,14 @@ QList<ApiEndpoint> poolEndpoints()
                 {.name = u"type"_s,
                     .choices = {u"qemu"_s, u"lxc"_s, u"storage"_s},
                     .needs = u"poolid"_s}}),
-            list},
+            getPools},
         {"GET",
             u"/pools/{poolid}"_s,
             false,
             {},
             ruleMap({{.name = u"type"_s, .choices = {u"qemu"_s, u"lxc"_s, u"storage"_s}}}),
-            read},
-        {"POST", u"/pools"_s, true, allocate, ruleMap({name, {.name = u"comment"_s}}), create},
+            getPool},
+        {"POST", u"/pools"_s, true, allocate, ruleMap({name, {.name = u"comment"_s}}), postPool},
         {"PUT",
             u"/pools"_s,
             true,
@@ -152,9 +152,9 @@ QList<ApiEndpoint> poolEndpoints()
                 {.name = u"storage"_s},
                 {.name = u"delete"_s, .type = ParameterType::Boolean},
                 {.name = u"allow-move"_s, .type = ParameterType::Boolean}}),
-            update},
-        {"DELETE", u"/pools"_s, true, allocate, ruleMap({name}), remove},
-        {"DELETE", u"/pools/{poolid}"_s, true, allocate, {}, remove},
+            putPool},
+        {"DELETE", u"/pools"_s, true, allocate, ruleMap({name}), deletePool},
+        {"DELETE", u"/pools/{poolid}"_s, true, allocate, {}, deletePool},
     };
 }
 

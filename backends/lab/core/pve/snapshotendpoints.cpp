@@ -19,7 +19,7 @@ void insertParent(QJsonObject &entry, const QString &parent)
 }
 
 /// The snapshots, and where the VM stands now.
-void list(ApiCall &call)
+void getSnapshots(ApiCall &call)
 {
     const Vm *vm = vmOf(call);
     if (vm == nullptr) {
@@ -43,7 +43,7 @@ void list(ApiCall &call)
     call.respond(dataResponse(snapshots));
 }
 
-void create(ApiCall &call)
+void postSnapshot(ApiCall &call)
 {
     Task &task = beginTask(call, u"qmsnapshot"_s, call.value(u"vmid"_s));
     runTask(call,
@@ -55,7 +55,7 @@ void create(ApiCall &call)
             call.value(u"description"_s)));
 }
 
-void remove(ApiCall &call)
+void deleteSnapshot(ApiCall &call)
 {
     Task &task = beginTask(call, u"qmdelsnapshot"_s, call.value(u"vmid"_s));
     runTask(call,
@@ -76,7 +76,7 @@ QList<ApiEndpoint> snapshotEndpoints()
     const QString all = u"/nodes/{node}/qemu/{vmid}/snapshot"_s;
     const QString path = u"/vms/{vmid}"_s;
     return {
-        {"GET", all, true, RightRule {path, {u"VM.Audit"_s}}, {}, list},
+        {"GET", all, true, RightRule {path, {u"VM.Audit"_s}}, {}, getSnapshots},
         {"POST",
             all,
             true,
@@ -84,13 +84,13 @@ QList<ApiEndpoint> snapshotEndpoints()
             ruleMap({{.name = u"snapname"_s, .isOptional = false, .maximumLength = 40},
                 {.name = u"description"_s},
                 {.name = u"vmstate"_s, .type = ParameterType::Boolean}}),
-            create},
+            postSnapshot},
         {"DELETE",
             all + u"/{snapname}"_s,
             true,
             RightRule {path, {u"VM.Snapshot"_s}},
             ruleMap({{.name = u"force"_s, .type = ParameterType::Boolean}}),
-            remove},
+            deleteSnapshot},
         {"POST",
             all + u"/{snapname}/rollback"_s,
             true,

@@ -105,7 +105,7 @@ void readDefinition(ApiCall &call)
             : dataResponse(definition(*found)));
 }
 
-void list(ApiCall &call)
+void getStorages(ApiCall &call)
 {
     QJsonArray storages;
     for (const Storage *known : call.world->storagesOf(call.host())) {
@@ -124,7 +124,7 @@ void list(ApiCall &call)
     call.respond(dataResponse(storages));
 }
 
-void status(ApiCall &call)
+void getStorageStatus(ApiCall &call)
 {
     if (const Storage *storage = call.world->findStorage(call.host(), call.value(u"storage"_s))) {
         QJsonObject object = describe(*storage);
@@ -164,8 +164,8 @@ QList<ApiEndpoint> storageEndpoints()
                 {.name = u"target"_s},
                 {.name = u"enabled"_s, .type = ParameterType::Boolean},
                 {.name = u"format"_s, .type = ParameterType::Boolean}}),
-            list},
-        {"GET", u"/nodes/{node}/storage/{storage}/status"_s, true, look, {}, status},
+            getStorages},
+        {"GET", u"/nodes/{node}/storage/{storage}/status"_s, true, look, {}, getStorageStatus},
     };
 }
 

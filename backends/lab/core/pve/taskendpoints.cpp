@@ -54,7 +54,7 @@ const Task *taskOf(ApiCall &call)
     return task;
 }
 
-void status(ApiCall &call)
+void getTaskStatus(ApiCall &call)
 {
     if (const Task *task = taskOf(call)) {
         QJsonObject object = describe(*task);
@@ -85,7 +85,7 @@ void log(ApiCall &call)
     call.respond(listResponse(list, lines.size()));
 }
 
-void stop(ApiCall &call)
+void deleteTask(ApiCall &call)
 {
     if (const Task *task = taskOf(call)) {
         call.world->tasks.stop(task->upid);
@@ -127,7 +127,7 @@ QJsonObject activeEntry(const Task &task)
     return entry;
 }
 
-void list(ApiCall &call)
+void getTasks(ApiCall &call)
 {
     QJsonArray entries;
     const int start = call.value(u"start"_s, u"0"_s).toInt();
@@ -183,16 +183,16 @@ QList<ApiEndpoint> taskEndpoints()
                 {.name = u"source"_s, .choices = {u"archive"_s, u"active"_s, u"all"_s}},
                 {.name = u"since"_s, .type = ParameterType::Integer},
                 {.name = u"until"_s, .type = ParameterType::Integer}}),
-            list},
+            getTasks},
         {"GET", u"/nodes/{node}/tasks/{upid}"_s, false, {}, {}, index},
-        {"GET", u"/nodes/{node}/tasks/{upid}/status"_s, true, {}, {}, status},
+        {"GET", u"/nodes/{node}/tasks/{upid}/status"_s, true, {}, {}, getTaskStatus},
         {"GET",
             u"/nodes/{node}/tasks/{upid}/log"_s,
             true,
             {},
             ruleMap({start, limit, {.name = u"download"_s, .type = ParameterType::Boolean}}),
             log},
-        {"DELETE", u"/nodes/{node}/tasks/{upid}"_s, true, {}, {}, stop},
+        {"DELETE", u"/nodes/{node}/tasks/{upid}"_s, true, {}, {}, deleteTask},
     };
 }
 

@@ -90,7 +90,7 @@ Login logIn(ApiCall &call, const QString &name)
 
 /// Source: pve-access-control PVE::API2::AccessControl create_ticket. The step of the second factor
 /// is not among the recordings.
-void create(ApiCall &call)
+void postTicket(ApiCall &call)
 {
     QString name = call.value(u"username"_s);
     if (call.has(u"realm"_s)) {
@@ -131,7 +131,7 @@ void changePassword(ApiCall &call)
     }
 }
 
-void nothing(ApiCall &call)
+void getTicket(ApiCall &call)
 {
     call.respond(dataResponse({}));
 }
@@ -155,7 +155,7 @@ QList<ApiEndpoint> ticketEndpoints()
     const ParameterRule name {.name = u"username"_s, .isOptional = false, .maximumLength = 64};
     const ParameterRule password {.name = u"password"_s, .isOptional = false};
     return {
-        {"GET", u"/access/ticket"_s, false, {}, {}, nothing, Admission::World},
+        {"GET", u"/access/ticket"_s, false, {}, {}, getTicket, Admission::World},
         {"POST",
             u"/access/ticket"_s,
             true,
@@ -168,7 +168,7 @@ QList<ApiEndpoint> ticketEndpoints()
                 {.name = u"path"_s, .maximumLength = 64, .needs = u"privs"_s},
                 {.name = u"privs"_s, .maximumLength = 64, .needs = u"path"_s},
                 {.name = u"new-format"_s, .type = ParameterType::Boolean}}),
-            create,
+            postTicket,
             Admission::World},
         {"PUT",
             u"/access/password"_s,

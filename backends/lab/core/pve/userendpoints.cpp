@@ -58,7 +58,7 @@ QJsonObject describe(const ApiToken &token)
     return object;
 }
 
-void list(ApiCall &call)
+void getUsers(ApiCall &call)
 {
     QJsonArray users;
     for (const auto &[name, user] : call.world->access.users.asKeyValueRange()) {
@@ -82,7 +82,7 @@ void list(ApiCall &call)
     call.respond(dataResponse(users));
 }
 
-void read(ApiCall &call)
+void getUser(ApiCall &call)
 {
     if (const User *user = userOf(call)) {
         QJsonObject object = describe(*user);
@@ -111,7 +111,7 @@ void change(const ApiCall &call, User &user)
     }
 }
 
-void create(ApiCall &call)
+void postUser(ApiCall &call)
 {
     const QString name = call.value(u"userid"_s);
     if (!call.may(QString::fromLatin1(kGroups), u"User.Modify"_s)) {
@@ -127,7 +127,7 @@ void create(ApiCall &call)
     }
 }
 
-void update(ApiCall &call)
+void putUser(ApiCall &call)
 {
     if (User *user = userOf(call)) {
         change(call, *user);
@@ -135,7 +135,7 @@ void update(ApiCall &call)
     }
 }
 
-void remove(ApiCall &call)
+void deleteUser(ApiCall &call)
 {
     const QString name = call.value(u"userid"_s);
     if (userOf(call) != nullptr) {
@@ -271,7 +271,7 @@ QList<ApiEndpoint> userEndpoints()
             {},
             ruleMap({{.name = u"enabled"_s, .type = ParameterType::Boolean},
                 {.name = u"full"_s, .type = ParameterType::Boolean}}),
-            list},
+            getUsers},
         {"POST",
             u"/access/users"_s,
             true,
@@ -279,8 +279,8 @@ QList<ApiEndpoint> userEndpoints()
             ruleMap(userRules()
                 + QList<ParameterRule> {name,
                     {.name = u"password"_s, .maximumLength = 64, .minimumLength = 8}}),
-            create},
-        {"GET", one, false, {}, {}, read},
+            postUser},
+        {"GET", one, false, {}, {}, getUser},
         {"PUT",
             one,
             true,
@@ -289,8 +289,8 @@ QList<ApiEndpoint> userEndpoints()
                 + QList<ParameterRule> {{.name = u"append"_s,
                     .type = ParameterType::Boolean,
                     .needs = u"groups"_s}}),
-            update},
-        {"DELETE", one, true, {}, {}, remove},
+            putUser},
+        {"DELETE", one, true, {}, {}, deleteUser},
         {"GET", one + u"/token"_s, false, {}, {}, listTokens},
         {"GET", token, false, {}, {}, readToken},
         {"POST", token, true, {}, ruleMap(tokenRules), createToken},

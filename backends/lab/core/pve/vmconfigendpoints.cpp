@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void read(ApiCall &call)
+void getConfig(ApiCall &call)
 {
     if (const Vm *vm = vmOf(call)) {
         call.respond(dataResponse(
@@ -101,7 +101,7 @@ std::optional<ConfigChange> changeOf(ApiCall &call)
 }
 
 /// Synchronous: the answer comes when the change is made.
-void put(ApiCall &call)
+void putConfig(ApiCall &call)
 {
     if (const auto change = changeOf(call)) {
         call.world->workshop.start(updateVm(call.world, call.host(), call.vmid(), *change, nullptr),
@@ -111,7 +111,7 @@ void put(ApiCall &call)
     }
 }
 
-void post(ApiCall &call)
+void postConfig(ApiCall &call)
 {
     if (const auto change = changeOf(call)) {
         Task &task = beginTask(call, u"qmconfig"_s, call.value(u"vmid"_s));
@@ -223,10 +223,10 @@ QList<ApiEndpoint> vmConfigEndpoints()
             look,
             ruleMap({{.name = u"current"_s, .type = ParameterType::Boolean},
                 {.name = u"snapshot"_s, .maximumLength = 40}}),
-            read},
+            getConfig},
         {"GET", u"/nodes/{node}/qemu/{vmid}/pending"_s, false, look, {}, pending},
-        {"PUT", u"/nodes/{node}/qemu/{vmid}/config"_s, true, change, rules, put},
-        {"POST", u"/nodes/{node}/qemu/{vmid}/config"_s, true, change, taskRules, post},
+        {"PUT", u"/nodes/{node}/qemu/{vmid}/config"_s, true, change, rules, putConfig},
+        {"POST", u"/nodes/{node}/qemu/{vmid}/config"_s, true, change, taskRules, postConfig},
         {"GET", u"/nodes/{node}/qemu/{vmid}/cloudinit"_s, false, look, {}, readCloudInit},
         {"PUT",
             u"/nodes/{node}/qemu/{vmid}/cloudinit"_s,

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void list(ApiCall &call)
+void getVms(ApiCall &call)
 {
     QJsonArray vms;
     for (const auto &[vmid, vm] : call.world->vms) {
@@ -29,7 +29,7 @@ void list(ApiCall &call)
     call.respond(dataResponse(vms));
 }
 
-void create(ApiCall &call)
+void postVm(ApiCall &call)
 {
     const int vmid = call.vmid();
     const QString pool = call.value(u"pool"_s);
@@ -158,8 +158,8 @@ QList<ApiEndpoint> vmEndpoints()
             true,
             {},
             ruleMap({{.name = u"full"_s, .type = ParameterType::Boolean}}),
-            list},
-        {"POST", u"/nodes/{node}/qemu"_s, true, {}, createRules(), create},
+            getVms},
+        {"POST", u"/nodes/{node}/qemu"_s, true, {}, createRules(), postVm},
         {"DELETE",
             u"/nodes/{node}/qemu/{vmid}"_s,
             true,

@@ -35,7 +35,7 @@ void start(ApiCall &call)
     runTask(call, task, startVm(call.world, &task, call.host(), call.vmid()));
 }
 
-void stop(ApiCall &call)
+void postStop(ApiCall &call)
 {
     if (call.world->ha.manages(call.vmid())) {
         if (call.isSet(u"overrule-shutdown"_s)) {
@@ -113,7 +113,7 @@ QList<ApiEndpoint> vmPowerEndpoints()
                 timeout,
                 keepActive,
                 {.name = u"overrule-shutdown"_s, .type = ParameterType::Boolean, .since = {8, 2}}}),
-            stop},
+            postStop},
         {"POST",
             base + u"shutdown"_s,
             true,

@@ -7,11 +7,11 @@
 
 namespace castello::lab {
 
-namespace wire = castello_lab_cosi::resource;
+namespace resourcewire = castello_lab_cosi::resource;
 
 namespace {
 
-void fill(wire::Resource &to, const TalosResource &resource)
+void fill(resourcewire::Resource &to, const TalosResource &resource)
 {
     auto *metadata = to.mutable_metadata();
     metadata->set_namespace_(resource.namespaceName.toStdString());
@@ -24,8 +24,9 @@ void fill(wire::Resource &to, const TalosResource &resource)
 
 } // namespace
 
-grpc::Status StateService::Get(
-    grpc::ServerContext *context, const wire::GetRequest *request, wire::GetResponse *response)
+grpc::Status StateService::Get(grpc::ServerContext *context,
+    const resourcewire::GetRequest *request,
+    resourcewire::GetResponse *response)
 {
     const auto answer = m_access.call(
         *context, MachineMethod::ReadResource, [&](GuestPark &park, const TalosMachine &machine) {
@@ -39,8 +40,8 @@ grpc::Status StateService::Get(
 }
 
 grpc::Status StateService::List(grpc::ServerContext *context,
-    const wire::ListRequest *request,
-    grpc::ServerWriter<wire::ListResponse> *writer)
+    const resourcewire::ListRequest *request,
+    grpc::ServerWriter<resourcewire::ListResponse> *writer)
 {
     const auto answer = m_access.call(
         *context, MachineMethod::ReadResource, [&](GuestPark &park, const TalosMachine &machine) {
@@ -50,7 +51,7 @@ grpc::Status StateService::List(grpc::ServerContext *context,
         });
     return reply(answer, [&](const QList<TalosResource> &resources) {
         for (const TalosResource &resource : resources) {
-            wire::ListResponse message;
+            resourcewire::ListResponse message;
             fill(*message.mutable_resource(), resource);
             writer->Write(message);
         }

@@ -15,9 +15,9 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kAnswer = 25s; ///< an order with its challenge
-constexpr auto kRetry = 1h;
+constexpr auto kIssueRetry = 1h;
 const QString kApi = u"cert-manager.io/v1"_s;
-const QString kManager = u"cert-manager"_s;
+const QString kCertManager = u"cert-manager"_s;
 const QString kIssuerName = u"cert-manager.io/issuer-name"_s;
 
 /// Looks like a key and is none; the same one never comes twice.
@@ -50,11 +50,13 @@ void registerAccounts(ObjectStore &objects, Scheduler::Time now)
             continue;
         }
         const QJsonObject acme = issuer["spec"_L1]["acme"_L1].toObject();
-        const ObjectKey account {
-            u"v1"_s, u"Secret"_s, kManager, acme["privateKeySecretRef"_L1]["name"_L1].toString()};
+        const ObjectKey account {u"v1"_s,
+            u"Secret"_s,
+            kCertManager,
+            acme["privateKeySecretRef"_L1]["name"_L1].toString()};
         if (objects.find(account) == nullptr) {
             const QJsonObject key {{u"tls.key"_s, keyText(account.name, now)}};
-            (void)objects.apply(secretOf(account, {}, key), kManager, true, now);
+            (void)objects.apply(secretOf(account, {}, key), kCertManager, true, now);
         }
         objects.setStatus(keyOf(issuer),
             withCondition({},
@@ -86,7 +88,7 @@ void followIngresses(ObjectStore &objects, Scheduler::Time now)
                         {u"dnsNames"_s, wanted["hosts"_L1]},
                         {u"issuerRef"_s,
                             QJsonObject {{u"name"_s, issuer}, {u"kind"_s, u"ClusterIssuer"_s}}}}}};
-            (void)objects.apply(certificate, kManager, true, now);
+            (void)objects.apply(certificate, kCertManager, true, now);
         }
     }
 }
@@ -101,7 +103,7 @@ bool canAnswerChallenges(const ObjectStore &objects, const QJsonObject &issuer)
     const QJsonObject provider = byDns.begin().value().toObject();
     const QJsonValue token = provider.begin().value();
     const QJsonObject *secret
-        = objects.find({u"v1"_s, u"Secret"_s, kManager, token["name"_L1].toString()});
+        = objects.find({u"v1"_s, u"Secret"_s, kCertManager, token["name"_L1].toString()});
     return secret != nullptr
         && !(*secret)["data"_L1][token["key"_L1].toString()].toString().isEmpty();
 }
@@ -167,10 +169,10 @@ void CertManager::settle(ObjectStore &objects,
         const QJsonObject pair {
             {u"tls.crt"_s, QString::fromLatin1(QByteArray("(rehearsal)").toBase64())},
             {u"tls.key"_s, keyText(key.space + key.name, now)}};
-        (void)objects.apply(secretOf(secret, annotations, pair), kManager, true, now);
+        (void)objects.apply(secretOf(secret, annotations, pair), kCertManager, true, now);
         return;
     }
-    order.next = now + kRetry;
+    order.next = now + kIssueRetry;
     const QJsonObject missing = withCondition({},
         {u"Ready"_s,
             u"False"_s,

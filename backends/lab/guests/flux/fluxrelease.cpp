@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kSpace = u"flux-system"_s;
+const QString kFluxSystem = u"flux-system"_s;
 
 const QList<ObjectKind> &kinds()
 {
@@ -43,7 +43,7 @@ QJsonObject controller(const QString &name, const QString &version)
         {u"name"_s, u"manager"_s}, {u"image"_s, u"ghcr.io/fluxcd/%1:%2"_s.arg(name, version)}};
     return {{u"apiVersion"_s, u"apps/v1"_s},
         {u"kind"_s, u"Deployment"_s},
-        {u"metadata"_s, QJsonObject {{u"name"_s, name}, {u"namespace"_s, kSpace}}},
+        {u"metadata"_s, QJsonObject {{u"name"_s, name}, {u"namespace"_s, kFluxSystem}}},
         {u"spec"_s,
             QJsonObject {{u"replicas"_s, 1},
                 {u"selector"_s, QJsonObject {{u"matchLabels"_s, labels}}},
@@ -56,7 +56,7 @@ QByteArray manifest(const QString &version)
 {
     QList<YamlValue> documents {yamlFromJson(QJsonObject {{u"apiVersion"_s, u"v1"_s},
         {u"kind"_s, u"Namespace"_s},
-        {u"metadata"_s, QJsonObject {{u"name"_s, kSpace}}}})};
+        {u"metadata"_s, QJsonObject {{u"name"_s, kFluxSystem}}}})};
     for (const ObjectKind &kind : kinds()) {
         documents.append(yamlFromJson(definition(kind)));
     }

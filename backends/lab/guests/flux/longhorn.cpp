@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kLonghorn = u"longhorn.io/v1beta2"_s;
-const QString kSpace = u"longhorn-system"_s;
+const QString kLonghornSystem = u"longhorn-system"_s;
 const QString kFlag = u"deleting-confirmation-flag"_s;
 const QString kNeedsLabel = u"create-default-disk-labeled-nodes"_s;
 const QString kLabel = u"node.longhorn.io/create-default-disk"_s;
@@ -32,7 +32,7 @@ const QList<Setting> &settings()
 
 bool isSet(const ObjectStore &objects, const QString &name)
 {
-    const QJsonObject *setting = objects.find({kLonghorn, u"Setting"_s, kSpace, name});
+    const QJsonObject *setting = objects.find({kLonghorn, u"Setting"_s, kLonghornSystem, name});
     return setting != nullptr && (*setting)["value"_L1].toString() == u"true";
 }
 
@@ -50,7 +50,8 @@ void setLonghornUp(ObjectStore &objects, const QJsonObject &values, Scheduler::T
         const bool isOn = wanted[setting.value].toBool();
         const QJsonObject object {{u"apiVersion"_s, kLonghorn},
             {u"kind"_s, u"Setting"_s},
-            {u"metadata"_s, QJsonObject {{u"name"_s, setting.name}, {u"namespace"_s, kSpace}}},
+            {u"metadata"_s,
+                QJsonObject {{u"name"_s, setting.name}, {u"namespace"_s, kLonghornSystem}}},
             {u"value"_s, isOn ? u"true"_s : u"false"_s}};
         (void)objects.apply(object, u"longhorn-manager"_s, true, now);
     }
@@ -59,12 +60,13 @@ void setLonghornUp(ObjectStore &objects, const QJsonObject &values, Scheduler::T
 void placeLonghornDisks(
     ObjectStore &objects, const QList<LabelledMachine> &machines, Scheduler::Time now)
 {
-    if (objects.find({kLonghorn, u"Setting"_s, kSpace, kNeedsLabel}) == nullptr) {
+    if (objects.find({kLonghorn, u"Setting"_s, kLonghornSystem, kNeedsLabel}) == nullptr) {
         return;
     }
     const bool needsLabel = isSet(objects, kNeedsLabel);
     for (const LabelledMachine &machine : machines) {
-        const QJsonObject *known = objects.find({kLonghorn, u"Node"_s, kSpace, machine.name});
+        const QJsonObject *known
+            = objects.find({kLonghorn, u"Node"_s, kLonghornSystem, machine.name});
         const bool getsDisk = needsLabel
             ? machine.labels.value(kLabel) == u"true" && (known == nullptr || !hasDisk(*known))
             : known == nullptr;
@@ -73,7 +75,8 @@ void placeLonghornDisks(
         }
         QJsonObject object {{u"apiVersion"_s, kLonghorn},
             {u"kind"_s, u"Node"_s},
-            {u"metadata"_s, QJsonObject {{u"name"_s, machine.name}, {u"namespace"_s, kSpace}}}};
+            {u"metadata"_s,
+                QJsonObject {{u"name"_s, machine.name}, {u"namespace"_s, kLonghornSystem}}}};
         if (getsDisk) {
             object[u"spec"_s] = QJsonObject {{u"disks"_s,
                 QJsonObject {{u"default-disk"_s, QJsonObject {{u"allowScheduling"_s, true}}}}}};

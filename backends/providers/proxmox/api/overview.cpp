@@ -54,7 +54,7 @@ VmSummary toVm(const QString &provider, const QJsonValue &line)
     return vm;
 }
 
-ProxmoxStorage toStorage(const QJsonValue &line)
+ProxmoxStorage storageOfResource(const QJsonValue &line)
 {
     QStringList content = line[u"content"].toString().split(u',', Qt::SkipEmptyParts);
     content.sort();
@@ -89,7 +89,7 @@ ProxmoxInventory toInventory(const QString &provider, const QJsonValue &lines)
         } else if (type == u"qemu"_s || type == u"lxc"_s) {
             inventory.vms.append(toVm(provider, line));
         } else if (type == u"storage"_s) {
-            inventory.storages[line[u"node"].toString()].append(toStorage(line));
+            inventory.storages[line[u"node"].toString()].append(storageOfResource(line));
         }
     }
     std::ranges::sort(inventory.vms, {}, &VmSummary::vmid);

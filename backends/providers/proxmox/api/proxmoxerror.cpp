@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/api/proxmoxerror.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -10,11 +11,6 @@
 namespace castello {
 
 namespace {
-
-struct Proxmox
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 /// What the server said: its sentence, and what it holds against single parameters.
 constexpr QLatin1StringView kCannotLink("Linked clone feature is not supported");
@@ -62,17 +58,17 @@ Error explainForbidden(const QString &sentence)
     const auto match = place.match(sentence);
     const auto tagged = tag.match(sentence);
     const QString message = tagged.hasMatch()
-        ? Proxmox::tr("The data centre restricts tags, and “%1” is not among those that are "
-                      "allowed; as the administrator add it under Datacenter, Options, User Tag "
-                      "Access, or set that to “free”.")
+        ? Text::tr("The data centre restricts tags, and “%1” is not among those that are "
+                   "allowed; as the administrator add it under Datacenter, Options, User Tag "
+                   "Access, or set that to “free”.")
               .arg(tagged.captured(1))
         : match.hasMatch()
-        ? Proxmox::tr("The token lacks the right %2 on %1. “castello provider check” prints the "
-                      "commands that give what a deploy needs; by hand, give it to the token, and "
-                      "to its user only if that one is there for Castello alone.")
+        ? Text::tr("The token lacks the right %2 on %1. “castello provider check” prints the "
+                   "commands that give what a deploy needs; by hand, give it to the token, and "
+                   "to its user only if that one is there for Castello alone.")
               .arg(match.captured(1), match.captured(2))
-        : Proxmox::tr("The token may not do this; “castello provider check” says which right is "
-                      "missing, and how to give it.");
+        : Text::tr("The token may not do this; “castello provider check” says which right is "
+                   "missing, and how to give it.");
     return {ErrorCode::PermissionDenied, message, sentence, {}};
 }
 
@@ -93,64 +89,63 @@ Error explainSentence(const QString &sentence)
     };
     if (const auto match = locked.match(sentence); match.hasMatch()) {
         return error(ErrorCode::Conflict,
-            Proxmox::tr("The VM is locked (%1); wait until that has ended, or have an "
-                        "administrator unlock the VM.")
+            Text::tr("The VM is locked (%1); wait until that has ended, or have an "
+                     "administrator unlock the VM.")
                 .arg(match.captured(1)));
     }
     if (namesLockTimeout(sentence)) {
         return error(ErrorCode::Conflict,
-            Proxmox::tr("Something else is at work on the VM or the storage; try again when it has "
-                        "ended."));
+            Text::tr("Something else is at work on the VM or the storage; try again when it has "
+                     "ended."));
     }
     if (has(QLatin1StringView("file change by other user"))) {
         return error(ErrorCode::Conflict,
-            Proxmox::tr("The VM's configuration was changed meanwhile; look at it and try again."));
+            Text::tr("The VM's configuration was changed meanwhile; look at it and try again."));
     }
     if (has(QLatin1StringView("already exists"))) {
         return error(ErrorCode::Conflict,
-            Proxmox::tr("What was to be made exists already; look at whose it is."));
+            Text::tr("What was to be made exists already; look at whose it is."));
     }
     if (has(kCannotLink)) {
         return error(ErrorCode::InvalidInput,
-            Proxmox::tr("The template's storage cannot hold linked clones; write “linkedClone: "
-                        "false”, or move the template's disk to another storage."));
+            Text::tr("The template's storage cannot hold linked clones; write “linkedClone: "
+                     "false”, or move the template's disk to another storage."));
     }
     if (has(QLatin1StringView("already running"))) {
-        return error(ErrorCode::Conflict, Proxmox::tr("The VM runs already."));
+        return error(ErrorCode::Conflict, Text::tr("The VM runs already."));
     }
     if (has(QLatin1StringView("is running - destroy failed"))
         || has(QLatin1StringView("protection mode enabled"))
         || has(QLatin1StringView("still in use"))) {
         return error(ErrorCode::Conflict,
-            Proxmox::tr("It cannot be taken away while it runs, is protected or is in use."));
+            Text::tr("It cannot be taken away while it runs, is protected or is in use."));
     }
     if (has(QLatin1StringView("hostname lookup"))) {
         return error(ErrorCode::NotFound,
-            Proxmox::tr(
-                "The Proxmox server knows no host of that name; correct it in the castle."));
+            Text::tr("The Proxmox server knows no host of that name; correct it in the castle."));
     }
     if (has(QLatin1StringView("does not exist")) || has(QLatin1StringView("no such task"))) {
         return error(ErrorCode::NotFound,
-            Proxmox::tr("What was asked for does not exist on the Proxmox server."));
+            Text::tr("What was asked for does not exist on the Proxmox server."));
     }
     if (has(QLatin1StringView("no quorum"))) {
         return error(ErrorCode::Unreachable,
-            Proxmox::tr("The Proxmox cluster has no quorum and changes nothing now; bring enough "
-                        "of its hosts back."));
+            Text::tr("The Proxmox cluster has no quorum and changes nothing now; bring enough "
+                     "of its hosts back."));
     }
     if (has(QLatin1StringView("No space left on device"))
         || has(QLatin1StringView("Insufficient free space"))
         || has(QLatin1StringView("out of space"))
         || has(QLatin1StringView("download failed: exit code 3"))) { // wget could not write
         return error(ErrorCode::Conflict,
-            Proxmox::tr("The storage has no space left; make room there and run again."));
+            Text::tr("The storage has no space left; make room there and run again."));
     }
     if (sentence == QLatin1StringView("unexpected status")) {
         return error(ErrorCode::UnknownOutcome,
-            Proxmox::tr("The task was broken off, as happens when the host restarts; what it did "
-                        "has to be looked up. Run again to go on."));
+            Text::tr("The task was broken off, as happens when the host restarts; what it did "
+                     "has to be looked up. Run again to go on."));
     }
-    return error(ErrorCode::Unexpected, Proxmox::tr("Proxmox could not do it: %1").arg(sentence));
+    return error(ErrorCode::Unexpected, Text::tr("Proxmox could not do it: %1").arg(sentence));
 }
 
 Error explainRefusedValue(const Words &words)
@@ -160,7 +155,7 @@ Error explainRefusedValue(const Words &words)
         return byWords;
     }
     return {ErrorCode::InvalidInput,
-        Proxmox::tr("Proxmox refused a value: %1").arg(words.all()),
+        Text::tr("Proxmox refused a value: %1").arg(words.all()),
         words.all(),
         {}};
 }
@@ -172,8 +167,8 @@ Error explainProxmoxAnswer(const HttpResponse &response, const QString &server, 
     const Words words = wordsOf(response);
     if (response.status == 401) {
         return {ErrorCode::PermissionDenied,
-            Proxmox::tr("The token was refused by %1; check that it is complete "
-                        "(USER@REALM!ID=SECRET), exists and has not expired.")
+            Text::tr("The token was refused by %1; check that it is complete "
+                     "(USER@REALM!ID=SECRET), exists and has not expired.")
                 .arg(server),
             words.sentence,
             {}};
@@ -186,15 +181,15 @@ Error explainProxmoxAnswer(const HttpResponse &response, const QString &server, 
     }
     if (response.status == 595) {
         return {ErrorCode::Unreachable,
-            Proxmox::tr("%1 cannot reach the host that this is about; check that the host is up.")
+            Text::tr("%1 cannot reach the host that this is about; check that the host is up.")
                 .arg(server),
             words.sentence,
             {}};
     }
     if (response.status > 595) {
         return {isRead ? ErrorCode::Unreachable : ErrorCode::UnknownOutcome,
-            Proxmox::tr("%1 passed the request on and got no answer; whether it was done has to be "
-                        "looked up.")
+            Text::tr("%1 passed the request on and got no answer; whether it was done has to be "
+                     "looked up.")
                 .arg(server),
             words.sentence,
             {}};
@@ -238,7 +233,7 @@ Error explainTaskFailure(const Upid &task, const QString &exitStatus, const QStr
     if (error.code == ErrorCode::Unreachable) { // without quorum: over all the same
         error.code = ErrorCode::Conflict;
     }
-    return std::move(error).within(Proxmox::tr("task %1 %2").arg(task.type, task.id));
+    return std::move(error).within(Text::tr("task %1 %2").arg(task.type, task.id));
 }
 
 } // namespace castello

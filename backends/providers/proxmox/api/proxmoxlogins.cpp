@@ -4,8 +4,8 @@
 
 #include "backends/http/formencoding.h"
 #include "backends/providers/proxmox/api/proxmoxerror.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QCoroTimer>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -26,11 +26,6 @@ namespace {
 constexpr auto kRenewal = 90min; ///< of a ticket that lives for two hours
 constexpr auto kLifetime = 115min; ///< with a little to spare
 constexpr auto kLongestLogin = 10min; ///< a person may look for their telephone
-
-struct Proxmox
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 /// One server and person, with the password that was given: another one must be tried itself.
 struct Session
@@ -72,8 +67,8 @@ bool isToken(QByteArrayView token)
 Error refused(const QString &server, const QString &words)
 {
     return {ErrorCode::PermissionDenied,
-        Proxmox::tr("%1 refused the login; check user name, realm (root@pam, name@pve) and "
-                    "password, and the code if one was asked for.")
+        Text::tr("%1 refused the login; check user name, realm (root@pam, name@pve) and "
+                 "password, and the code if one was asked for.")
             .arg(server),
         words,
         {}};
@@ -96,7 +91,7 @@ Async<QJsonObject> post(std::shared_ptr<const HttpTransport> http,
         Error error = response.error();
         if (error.code == ErrorCode::UnknownOutcome) {
             error.code = ErrorCode::Unreachable;
-            error.message = Proxmox::tr("%1 did not answer the login; try again.").arg(server);
+            error.message = Text::tr("%1 did not answer the login; try again.").arg(server);
         }
         co_return std::unexpected(error);
     }
@@ -146,14 +141,14 @@ Async<QJsonObject> answerChallenge(std::shared_ptr<const HttpTransport> http,
     const QString server = http->endpoint().host;
     if (!canBeTyped(factorsOf(challenge))) {
         co_return failure(ErrorCode::PermissionDenied,
-            Proxmox::tr("The second factor of %1 works in a browser only; make an API token and "
-                        "use that.")
+            Text::tr("The second factor of %1 works in a browser only; make an API token and "
+                     "use that.")
                 .arg(user));
     }
     if (!ask) {
         co_return failure(ErrorCode::PermissionDenied,
-            Proxmox::tr("%1 wants the second factor of %2, and nobody is there to ask; use an API "
-                        "token, or start it yourself.")
+            Text::tr("%1 wants the second factor of %2, and nobody is there to ask; use an API "
+                     "token, or start it yourself.")
                 .arg(server, user));
     }
     CASTELLO_CO_TRY(code, ask(user, server, stop));
@@ -222,9 +217,9 @@ Result<ProxmoxCredentials> ProxmoxCredentials::parse(const Secret &text)
             Secret(whole.toByteArray())};
     }
     return failure(ErrorCode::InvalidInput,
-        Proxmox::tr("The Proxmox credentials are not complete; enter a token as "
-                    "USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as "
-                    "USER@REALM:PASSWORD."));
+        Text::tr("The Proxmox credentials are not complete; enter a token as "
+                 "USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as "
+                 "USER@REALM:PASSWORD."));
 }
 
 ProxmoxLogins::ProxmoxLogins()
@@ -287,8 +282,7 @@ Async<ProxmoxTicket> ProxmoxLogins::Book::logIn(std::shared_ptr<Book> book,
         now};
     if (ticket.cookie.isEmpty() || ticket.csrf.isEmpty()) {
         co_return failure(ErrorCode::Unexpected,
-            Proxmox::tr(
-                "%1 does not answer as a Proxmox server does; check the address and the port.")
+            Text::tr("%1 does not answer as a Proxmox server does; check the address and the port.")
                 .arg(http->endpoint().host));
     }
     co_return ticket;
@@ -325,13 +319,13 @@ Async<ProxmoxTicket> ProxmoxLogins::Book::take(std::shared_ptr<Book> book,
     const Session session = current;
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled,
-            Proxmox::tr("The login to %1 was cancelled.").arg(http->endpoint().host));
+            Text::tr("The login to %1 was cancelled.").arg(http->endpoint().host));
     }
     if (session.logins != before && session.ticket && !session.failure) {
         co_return *session.ticket;
     }
     co_return std::unexpected(session.failure.value_or(Error {ErrorCode::Timeout,
-        Proxmox::tr("The login to %1 took too long; try again.").arg(http->endpoint().host),
+        Text::tr("The login to %1 took too long; try again.").arg(http->endpoint().host),
         {},
         {}}));
 }

@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr Backoff kPause {1s, 5s, 1.3};
+constexpr Backoff kPowerPoll {1s, 5s, 1.3};
 /// The manager and its hosts look around every ten seconds each; after so long what they were asked
 /// for has begun, or it never will. Source: pve-ha-manager 5.2 PVE::HA::CRM and PVE::HA::LRM work.
 constexpr auto kSlowest = 60s;
@@ -95,7 +95,7 @@ Async<void> awaitHaManager(ProxmoxWire wire,
                 break;
             }
         }
-        CASTELLO_CO_CHECK(clock->sleepFor(kPause.after(attempt), stop));
+        CASTELLO_CO_CHECK(clock->sleepFor(kPowerPoll.after(attempt), stop));
     }
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled, u"cancelled"_s);

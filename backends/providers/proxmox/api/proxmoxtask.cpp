@@ -3,8 +3,8 @@
 #include "backends/providers/proxmox/api/proxmoxtask.h"
 
 #include "backends/providers/proxmox/api/proxmoxerror.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonObject>
 
@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr Backoff kPause {500ms, 1000ms, 1.2};
+constexpr Backoff kTaskPoll {500ms, 1000ms, 1.2};
 constexpr Backoff kPauseInVain {500ms, 10'000ms, 1.5};
 constexpr int kLooksForTheUnknown = 5; ///< in a row, at a task that the server does not know
 constexpr int kLooksInVain = 20; ///< in a row, at a server that does not answer: two minutes
@@ -23,11 +23,6 @@ constexpr int kLogPage = 500;
 constexpr qsizetype kKeptLines = 8;
 constexpr QLatin1StringView kEmptyLog("no content"); ///< the line that stands for none
 constexpr QLatin1StringView kWarning("WARN: ");
-
-struct Proxmox
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 QStringList taskPath(const Upid &task, const QString &what)
 {
@@ -51,11 +46,11 @@ int patienceWith(const Error &error)
 Error lostSight(const Upid &task, const Error &error)
 {
     if (!isOutOfReach(error)) {
-        return Error(error).within(Proxmox::tr("task %1 %2").arg(task.type, task.id));
+        return Error(error).within(Text::tr("task %1 %2").arg(task.type, task.id));
     }
     return {ErrorCode::UnknownOutcome,
-        Proxmox::tr("The server has been out of reach for minutes, so that nobody knows how the "
-                    "task %1 %2 ended. Once it answers again, run this again: it looks first.")
+        Text::tr("The server has been out of reach for minutes, so that nobody knows how the "
+                 "task %1 %2 ended. Once it answers again, run this again: it looks first.")
             .arg(task.type, task.id),
         error.toString(),
         {}};
@@ -153,11 +148,10 @@ Async<TaskOutcome> awaitProxmoxTask(ProxmoxWire wire,
         if (hasEnded) {
             co_return outcomeOf(task, (*status)[u"exitstatus"].toString(), log);
         }
-        CASTELLO_CO_CHECK(clock->sleepFor(kPause.after(attempt), stop));
+        CASTELLO_CO_CHECK(clock->sleepFor(kTaskPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
-        Proxmox::tr(
-            "The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.")
+        Text::tr("The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.")
             .arg(task.type, task.id),
         task.text);
 }

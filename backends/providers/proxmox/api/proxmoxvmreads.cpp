@@ -4,8 +4,7 @@
 #include "backends/providers/proxmox/api/overview.h"
 #include "backends/providers/proxmox/api/proxmoxclient.h"
 #include "backends/providers/proxmox/api/vmwire.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 #include <vector>
@@ -15,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Proxmox
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 Async<bool> askWhetherFree(ProxmoxWire wire, int vmid, std::stop_token stop)
 {
@@ -55,7 +49,7 @@ Async<std::optional<ObservedVm>> readOneVm(
             }
         }
         co_return std::unexpected(
-            Error(error).within(Proxmox::tr("VM %1 on %2").arg(vmid).arg(host.toString())));
+            Error(error).within(Text::tr("VM %1 on %2").arg(vmid).arg(host.toString())));
     }
     ObservedVm vm;
     vm.host = host;

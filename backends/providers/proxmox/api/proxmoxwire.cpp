@@ -4,9 +4,9 @@
 
 #include "backends/async/gate.h"
 #include "backends/providers/proxmox/api/proxmoxerror.h"
+#include "model/base/text.h"
 #include "model/providers/proxmox/proxmoxsettings.h"
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLocale>
@@ -16,11 +16,6 @@
 namespace castello {
 
 namespace {
-
-struct Proxmox
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Proxmox)
-};
 
 /// Lets a server have kRequestsAtOnce of all requests, those for its fellow hosts included: it
 /// passes them on, and holds them until they are answered. A request's deadline begins when its
@@ -69,7 +64,7 @@ Secret cookieOf(const ProxmoxTicket &ticket)
 Error ticketRefused(const HttpResponse &response, const QString &server, const QString &user)
 {
     return {ErrorCode::PermissionDenied,
-        Proxmox::tr("%1 does not take the login of %2 any more; start it again to log in anew.")
+        Text::tr("%1 does not take the login of %2 any more; start it again to log in anew.")
             .arg(server, user),
         response.reason,
         {}};
@@ -104,8 +99,7 @@ Async<ProxmoxAnswer> ask(ProxmoxAccess access,
     const QJsonDocument document = QJsonDocument::fromJson(response.body);
     if (!document.isObject()) {
         co_return failure(isRead ? ErrorCode::Unexpected : ErrorCode::UnknownOutcome,
-            Proxmox::tr(
-                "%1 does not answer as a Proxmox server does; check the address and the port.")
+            Text::tr("%1 does not answer as a Proxmox server does; check the address and the port.")
                 .arg(http->endpoint().host));
     }
     co_return ProxmoxAnswer {

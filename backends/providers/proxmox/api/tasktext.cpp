@@ -2,21 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/api/tasktext.h"
 
-#include <QCoreApplication>
+#include "model/base/text.h"
+
 #include <QMap>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::ProxmoxTask)
-};
-
-} // namespace
 
 QString taskText(const QString &type, const QString &subject)
 {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/images/imagefile.h"
 
+#include "model/base/text.h"
 #include "model/providers/proxmox/talosimage.h"
 
 #include <QCoreApplication>
@@ -16,11 +17,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::ImageSteps)
-};
 
 /// Under a name of this process's own until it is complete.
 Async<void> download(

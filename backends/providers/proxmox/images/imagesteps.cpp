@@ -7,9 +7,8 @@
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/steps/vmsteps.h"
+#include "model/base/text.h"
 #include "model/providers/proxmox/talosimage.h"
-
-#include <QCoreApplication>
 
 namespace castello::proxmox {
 
@@ -20,11 +19,6 @@ namespace {
 
 constexpr int kLooks = 6;
 constexpr auto kBetweenLooks = 5s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::ImageSteps)
-};
 
 /// Whether it ended well; what came of it is then looked at.
 Async<bool> awaitOthers(

@@ -3,8 +3,7 @@
 #include "backends/providers/proxmox/preflight/judge.h"
 #include "backends/providers/proxmox/preflight/storagecontent.h"
 #include "model/base/shellword.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -13,11 +12,6 @@ namespace castello::preflighting {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 /// What a host's processor must have so that QEMU can offer x86-64-v2-AES, the model that our VMs
 /// ask for: Talos does not run on less than x86-64-v2. Source: qemu-server 9.2

@@ -3,8 +3,8 @@
 #include "backends/providers/proxmox/preflight/grants.h"
 
 #include "model/base/shellword.h"
+#include "model/base/text.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -14,11 +14,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 QString userOf(const QString &who)
 {

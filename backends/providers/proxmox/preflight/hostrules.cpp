@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/preflight/judge.h"
 #include "model/base/shellword.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -17,11 +16,6 @@ namespace {
 /// More than this, and certificates may not be valid yet where they are used. Our own judgement:
 /// Talos itself waits for a synchronised clock before it goes on.
 constexpr auto kClockTolerance = 60s;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 } // namespace
 

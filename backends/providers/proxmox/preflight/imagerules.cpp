@@ -4,19 +4,13 @@
 #include "backends/providers/proxmox/preflight/judge.h"
 #include "backends/providers/proxmox/preflight/storagecontent.h"
 #include "model/base/shellword.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 namespace castello::preflighting {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 /// Why machines are not simply given a copy of the disk image, which is quicker.
 void explainIso(Judge &judge, const QString &host, const ProxmoxStorage &images)

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/judge.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -12,11 +11,6 @@ namespace castello::preflighting {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 /// For a terminal: each command on its own line.
 QString toCopy(const QStringList &commands)

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/judge.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -17,11 +16,6 @@ const auto kSystemDisk = u"scsi0"_s;
 /// Storages on which nothing can be linked to a disk; on all others of Proxmox VE it can. Source:
 /// volume_has_feature of each storage plugin, pve-storage 9.1.
 const QStringList kNoLinks {u"iscsi"_s, u"iscsidirect"_s, u"lvm"_s};
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::Preflight)
-};
 
 QList<SeenTemplate> templatesOn(const Judge &judge, const QString &host)
 {

@@ -5,10 +5,9 @@
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/steps/stepvm.h"
 #include "backends/providers/proxmox/steps/vmsteps.h"
+#include "model/base/text.h"
 #include "model/providers/providerkind.h"
 #include "model/providers/proxmox/talosimage.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -17,11 +16,6 @@ namespace castello::proxmox {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::VmSteps)
-};
 
 constexpr int kLooksForBirth = 60; ///< ten minutes: copies onto one storage queue
 

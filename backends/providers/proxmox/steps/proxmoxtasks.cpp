@@ -5,6 +5,7 @@
 #include "backends/providers/proxmox/api/proxmoxpower.h"
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/stepvm.h"
+#include "model/base/text.h"
 
 #include <QCoreApplication>
 
@@ -24,11 +25,6 @@ constexpr std::chrono::seconds kLookPatience = 40s;
 /// The HA manager may forget what it is asked for while it is still at something else.
 constexpr int kRequests = 3;
 constexpr std::chrono::seconds kHaTurn = 10s; ///< until the HA manager has looked around
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::VmSteps)
-};
 
 /// Waits for shutdowns of the VM that hold its lock, for longer than a lock is waited for.
 Async<void> awaitShutdown(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)

@@ -5,8 +5,7 @@
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/vmplaces.h"
-
-#include <QCoreApplication>
+#include "model/base/text.h"
 
 #include <algorithm>
 
@@ -15,11 +14,6 @@ namespace castello::proxmox {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::VmSteps)
-};
 
 constexpr std::chrono::seconds kBetweenLooks {5};
 

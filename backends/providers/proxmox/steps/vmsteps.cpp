@@ -6,11 +6,10 @@
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/steps/stepvm.h"
+#include "model/base/text.h"
 #include "model/plan/drift.h"
 #include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/vmdrift.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -22,11 +21,6 @@ namespace {
 
 /// The HA manager may start a VM again right before it is taken away.
 constexpr int kDestroyAttempts = 3;
-
-struct Text
-{
-    Q_DECLARE_TR_FUNCTIONS(castello::VmSteps)
-};
 
 QList<DiskMatch> disksToGrow(const Machine &machine, const ObservedVm &vm)
 {
