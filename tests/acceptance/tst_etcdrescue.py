@@ -80,7 +80,8 @@ class EtcdRescue(SampleCase):
         for moment in ("take the snapshot", "come up"):
             with self.recovering_until(moment):
                 pass
-        self.ok(self.bench.run("recover", self.castle, "--yes", *on_lab()))
+        if any(self.bench.folder.rglob("recovery.json")):  # else a kill came too late, and that run ended it
+            self.ok(self.bench.run("recover", self.castle, "--yes", *on_lab()))
         again = self.ok(self.bench.run("recover", self.castle, "--yes", *on_lab()), 1)
         self.assertIn("nothing is to be recovered", again.err)
         self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))

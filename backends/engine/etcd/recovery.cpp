@@ -105,10 +105,15 @@ Async<Survey> lookPatiently(ClusterPointer cluster, bool isDecided, std::stop_to
 {
     const auto end = cluster->clock->now() + kPatience;
     const qsizetype total = cluster->controlPlanes().size();
+    // Whoever was given the snapshot is an etcd of one member, and so a majority by itself.
+    const auto wasRestored = [begun = readRecoveryState(*cluster->site)](const Machine &machine) {
+        return begun && begun->machine == machine.id;
+    };
     for (int attempt = 0;; ++attempt) {
         CASTELLO_CO_TRY(survey, lookAtControlPlanes(cluster, stop));
         const bool mayComeUp = !survey.hasMajority
-            && (!survey.silent.isEmpty() || 2 * survey.withData.size() > total);
+            && (!survey.silent.isEmpty() || 2 * survey.withData.size() > total
+                || std::ranges::any_of(survey.withData, wasRestored));
         if (!isDecided || !mayComeUp || cluster->clock->now() >= end) {
             co_return survey;
         }
@@ -300,6 +305,10 @@ Async<void> carryOutRecovery(
     CASTELLO_CO_TRY(file, EtcdFile::open(cluster->site, state.snapshot, stop));
     // A person was asked and data were copied meanwhile: a majority may be back.
     CASTELLO_CO_TRY(now, lookAtControlPlanes(cluster, stop));
+    if (const auto begun = readRecoveryState(*cluster->site);
+        now.hasMajority && begun && begun->machine && begun->snapshot == state.snapshot) {
+        co_return {}; // it is the one that an earlier run restored
+    }
     if (const auto needed = requireNeed(*cluster, now, true); !needed) {
         co_return std::unexpected(needed.error());
     }

@@ -55,6 +55,8 @@ private Q_SLOTS:
     void aSnapshotTakesThePlaceOfWhatIsBroken();
     void endsWellWhereverItWasKilled_data();
     void endsWellWhereverItWasKilled();
+    void leavesAloneWhatAnEarlierRunRestored_data();
+    void leavesAloneWhatAnEarlierRunRestored();
 
 private:
     template <class T>
@@ -342,6 +344,37 @@ void TestEtcdRescue::endsWellWhereverItWasKilled()
     QVERIFY(isMarked());
     QCOMPARE(m_stage->universe.guests.machine(400)->disk().cluster->etcd.members().size(), 1);
     QVERIFY(m_stage->files().keys().filter(u"recovery.json"_s).isEmpty());
+}
+
+void TestEtcdRescue::leavesAloneWhatAnEarlierRunRestored_data()
+{
+    QTest::addColumn<bool>("isInTime");
+    QTest::newRow("etcd comes up in a minute") << true;
+    QTest::newRow("etcd comes up while a person is asked") << false;
+}
+
+void TestEtcdRescue::leavesAloneWhatAnEarlierRunRestored()
+{
+    QFETCH(const bool, isInTime);
+    loseMajority();
+    bool isStarting = true;
+    int wipes = 0;
+    m_stage->fate = [&](const QString &call) {
+        wipes += call.endsWith(u"Reset of EPHEMERAL");
+        return isStarting && call.endsWith(u"EtcdMemberList") ? Fate::NeverSent : Fate::Answered;
+    };
+    QCOMPARE(recover().error().code, ErrorCode::Timeout);
+    if (isInTime) {
+        m_stage->universe.scheduler.after(1min, [&isStarting] { isStarting = false; });
+    }
+    const auto proposed = await(proposeRecovery(m_stage->open(), {}, {}));
+    QVERIFY(proposed);
+    QCOMPARE(proposed->isRestored, isInTime);
+    isStarting = false;
+    const auto done = await(recoverEtcd(*proposed, [](const QString &) { }, {}));
+    m_stage->fate = {};
+    QVERIFY2(done, done ? "" : qPrintable(done.error().toString()));
+    QCOMPARE(wipes, 1);
 }
 
 QTEST_GUILESS_MAIN(TestEtcdRescue)
