@@ -7,6 +7,7 @@
 #include "backends/talos/grpcstatus.h"
 #include "backends/talos/talosaccess.h"
 
+#include <QGrpcCallOptions>
 #include <QGrpcCallReply>
 #include <QGrpcChannelOptions>
 #include <QGrpcHttp2Channel>

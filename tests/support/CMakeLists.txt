@@ -12,6 +12,10 @@ target_link_libraries(castello_test_http PUBLIC castello_http castello_secrets)
 castello_add_library(castello_test_schema)
 target_sources(castello_test_schema PRIVATE schema.cpp)
 target_link_libraries(castello_test_schema PUBLIC castello_model)
+find_path(jsoncons_folder jsoncons/json.hpp) # not required: ./dev run does without
+if(jsoncons_folder)
+    target_include_directories(castello_test_schema SYSTEM PRIVATE ${jsoncons_folder})
+endif()
 
 castello_add_library(castello_test_grpc)
 target_sources(castello_test_grpc PRIVATE scriptedgrpc.cpp)

@@ -9,6 +9,7 @@
 #include <QDateTime>
 #include <QFile>
 #include <QLocale>
+#include <QTimeZone>
 
 #include <functional>
 #include <memory>
@@ -90,7 +91,8 @@ private:
 
     static QByteArray dateOf(lab::Scheduler::Time now)
     {
-        const QDateTime date = QDateTime::fromStdTimePoint(now);
+        const QDateTime date = QDateTime::fromSecsSinceEpoch(
+            std::chrono::system_clock::to_time_t(now), QTimeZone::UTC);
         return QLocale::c()
             .toString(date, QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'"))
             .toLatin1();

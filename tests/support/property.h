@@ -4,7 +4,12 @@
 
 #include <QByteArray>
 
+// With libc++, rapidcheck lacks an include and uses what C++23 deprecates.
+#include <exception>
+QT_WARNING_PUSH
+QT_WARNING_DISABLE_DEPRECATED
 #include <rapidcheck.h>
+QT_WARNING_POP
 
 #include <string>
 #include <utility>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QString>
+#include "tests/support/property.h"
 
-#include <rapidcheck.h>
+#include <QString>
 
 namespace castello::test {
 

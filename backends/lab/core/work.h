@@ -7,6 +7,7 @@
 #include <QString>
 
 #include <coroutine>
+#include <exception>
 #include <functional>
 #include <map>
 #include <utility>

@@ -28,7 +28,9 @@ constexpr auto kLoopback = "127.0.0.1"_L1;
 
 std::chrono::system_clock::time_point labTime(const LabStatus &status)
 {
-    return QDateTime::fromString(status.time, Qt::ISODate).toStdSysMilliseconds();
+    const QDateTime time = QDateTime::fromString(status.time, Qt::ISODate);
+    return std::chrono::system_clock::time_point(
+        std::chrono::milliseconds(time.toMSecsSinceEpoch()));
 }
 
 /// The lab's Proxmox VE stands for every provider.

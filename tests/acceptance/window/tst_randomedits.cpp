@@ -27,7 +27,6 @@ struct Stage
     QByteArray text;
     CanvasLayout layout;
     QString step;
-    friend bool operator==(const Stage &, const Stage &) = default;
 };
 
 Stage stageOf(DocumentSession &session)

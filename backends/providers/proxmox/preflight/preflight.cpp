@@ -34,7 +34,8 @@ std::chrono::seconds clockAhead(const ProxmoxCluster &cluster, const QDateTime &
         return {};
     }
     return std::chrono::duration_cast<std::chrono::seconds>(
-        date.toStdSysMilliseconds() - cluster.clock->now());
+        std::chrono::milliseconds(date.toMSecsSinceEpoch())
+        - cluster.clock->now().time_since_epoch());
 }
 
 /// The clocks are compared as the answer comes: those to other questions may take a minute.

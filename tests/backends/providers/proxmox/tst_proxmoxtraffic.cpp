@@ -23,7 +23,6 @@ struct Change
 {
     QString call;
     QMap<QString, QString> parameters;
-    friend bool operator==(const Change &, const Change &) = default;
 };
 
 /// Parameters that are not in both, and why.
