@@ -30,9 +30,11 @@ target_sources(castello_app PRIVATE
     cli/secretinput.cpp
     cli/showplan.cpp
     cli/showstatus.cpp
+    cli/terminal.cpp
     cli/writefiles.cpp
     importfiles.cpp
     startup.cpp
+    tlsselftest.cpp
 )
 target_link_libraries(castello_app PUBLIC castello_opening)
 qt_add_resources(castello_app samples PREFIX /samples BASE ${CMAKE_SOURCE_DIR}/resources/samples
@@ -53,3 +55,13 @@ qt_add_executable(castello main.cpp)
 target_link_libraries(castello PRIVATE castello_settings castello_app castello_window)
 # The lab is started from beside us.
 add_dependencies(castello castello-lab)
+
+# On Windows a program has a console or has none: castello is the command line, this one is for the Start menu.
+if(WIN32)
+    enable_language(RC)
+    qt_add_executable(castello-window WIN32 main.cpp ${CMAKE_SOURCE_DIR}/resources/desktop/castello.rc)
+    target_link_libraries(castello-window PRIVATE castello_settings castello_app castello_window)
+endif()
+
+add_subdirectory(manual)
+add_subdirectory(packaging)

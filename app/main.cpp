@@ -15,7 +15,7 @@ int main(int argc, char *argv[])
         return castello::runSelfTest(argc, argv);
     }
     if (castello::wantsWindow(words)) {
-        return castello::runWindow(argc, argv, words.value(0));
+        return castello::runWindow(argc, argv);
     }
     return castello::cli::runApplication(argc, argv);
 }

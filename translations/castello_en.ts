@@ -9459,6 +9459,22 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>&amp;Help</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Qt&apos;s TLS backend for OpenSSL cannot be loaded, and Talos&apos;s Ed25519 certificates need it; install OpenSSL 3 and Qt&apos;s plugin tls/qopensslbackend, or unpack Castello&apos;s archive again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a TLS handshake with Ed25519 certificates failed, so no Talos machine can be reached; check that Qt and Castello use the same OpenSSL 3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>icons cannot be drawn; install Qt&apos;s SVG plugins</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The window, its dialogs and TLS with Ed25519 work.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

@@ -9476,6 +9476,22 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>&amp;Help</source>
         <translation>&amp;Aiuto</translation>
     </message>
+    <message>
+        <source>Qt&apos;s TLS backend for OpenSSL cannot be loaded, and Talos&apos;s Ed25519 certificates need it; install OpenSSL 3 and Qt&apos;s plugin tls/qopensslbackend, or unpack Castello&apos;s archive again</source>
+        <translation>il backend TLS di Qt per OpenSSL non può essere caricato, e serve ai certificati Ed25519 di Talos; installare OpenSSL 3 e il plugin di Qt tls/qopensslbackend, oppure estrarre di nuovo l&apos;archivio di Castello</translation>
+    </message>
+    <message>
+        <source>a TLS handshake with Ed25519 certificates failed, so no Talos machine can be reached; check that Qt and Castello use the same OpenSSL 3</source>
+        <translation>un handshake TLS con certificati Ed25519 non è riuscito, quindi nessuna macchina Talos è raggiungibile; controllare che Qt e Castello usino lo stesso OpenSSL 3</translation>
+    </message>
+    <message>
+        <source>icons cannot be drawn; install Qt&apos;s SVG plugins</source>
+        <translation>le icone non possono essere disegnate; installare i plugin SVG di Qt</translation>
+    </message>
+    <message>
+        <source>The window, its dialogs and TLS with Ed25519 work.</source>
+        <translation>La finestra, i suoi dialoghi e TLS con Ed25519 funzionano.</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

@@ -5,7 +5,9 @@
 #include "app/cli/commandhelp.h"
 #include "app/cli/commands.h"
 #include "app/cli/interrupt.h"
+#include "app/cli/terminal.h"
 #include "app/startup.h"
+#include "backends/http/tlskeys.h"
 #include "backends/secrets/processsecurity.h"
 
 #include <QCoreApplication>
@@ -95,6 +97,7 @@ std::optional<QString> helpFor(QStringList words)
 
 int runApplication(int argc, char **argv)
 {
+    const Utf8Terminal utf8;
     const auto hardened = hardenProcess();
     QCoreApplication application(argc, argv);
     prepareApplication(application);
@@ -112,8 +115,8 @@ int runApplication(int argc, char **argv)
     if (!arguments) {
         return Console(false).fail(arguments.error());
     }
-    if (!hardened) {
-        return Console(false).fail(hardened.error());
+    if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
+        return Console(false).fail(ready.error());
     }
     const Console console(arguments->isJson);
     const Interrupt interrupt;

@@ -9,6 +9,8 @@
 #include <QCommandLineParser>
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
@@ -107,8 +109,8 @@ Result<Arguments> parseArguments(const QStringList &words)
     }
     if (parser.isSet(u"role"_s)) {
         arguments.role = parser.value(u"role"_s);
-        static const QStringList roles {
-            u"os:admin"_s, u"os:operator"_s, u"os:reader"_s, u"os:etcd:backup"_s};
+        const QStringList roles
+            = std::ranges::find(optionHelp(), u"role"_s, &OptionHelp::name)->choices;
         if (!roles.contains(arguments.role)) {
             return wrongUsage(
                 Text::tr("--role takes one of %1").arg(roles.join(", "_L1)), *command);

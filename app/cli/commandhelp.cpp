@@ -16,9 +16,15 @@ namespace {
 QList<OptionHelp> makeOptionHelp()
 {
     return {
-        {u"provider"_s, u"lab"_s, Text::tr("simulated machines instead of the castle's own")},
+        {u"provider"_s,
+            u"lab"_s,
+            Text::tr("simulated machines instead of the castle's own"),
+            {u"lab"_s}},
         {u"speed"_s, u"FACTOR"_s, Text::tr("how much faster than life the lab is: 1 to 1000")},
-        {u"keys"_s, u"STORE"_s, Text::tr("where secrets are: keychain, environment or file:PATH")},
+        {u"keys"_s,
+            u"STORE"_s,
+            Text::tr("where secrets are: keychain, environment or file:PATH"),
+            {u"keychain"_s, u"environment"_s, u"file:"_s}},
         {u"yes"_s, {}, Text::tr("do not ask")},
         {u"destroy"_s, {}, Text::tr("plan the destruction")},
         {u"expired"_s, {}, Text::tr("only when its lifetime is over; else do nothing")},
@@ -31,7 +37,8 @@ QList<OptionHelp> makeOptionHelp()
             Text::tr("what to start from: another castle than the sample, or a snapshot of etcd")},
         {u"role"_s,
             u"ROLE"_s,
-            Text::tr("what its owner may do: os:admin, os:operator, os:reader, os:etcd:backup")},
+            Text::tr("what its owner may do: os:admin, os:operator, os:reader, os:etcd:backup"),
+            {u"os:admin"_s, u"os:operator"_s, u"os:reader"_s, u"os:etcd:backup"_s}},
         {u"hours"_s, u"NUMBER"_s, Text::tr("how long it is valid; a year if not said")},
         {u"json"_s, {}, Text::tr("print for programs")},
     };
@@ -271,11 +278,6 @@ QList<CommandHelp> makeCommandHelp()
     };
 }
 
-QString optionUsage(const OptionHelp &option)
-{
-    return u"--%1 %2"_s.arg(option.name, option.value).trimmed();
-}
-
 QString column(const QString &text)
 {
     return text.leftJustified(31);
@@ -318,13 +320,24 @@ QList<CommandHelp> commandsOfGroup(const QString &word)
     return commands;
 }
 
+QList<OptionHelp> optionsOf(const CommandHelp &command)
+{
+    QList<OptionHelp> options = optionHelp();
+    options.removeIf(
+        [&command](const OptionHelp &option) { return !command.options.contains(option.name); });
+    return options;
+}
+
+QString optionUsage(const OptionHelp &option)
+{
+    return u"--%1 %2"_s.arg(option.name, option.value).trimmed();
+}
+
 QString usageOf(const CommandHelp &command)
 {
     QString usage = u"castello %1 %2"_s.arg(command.name, command.synopsis).trimmed();
-    for (const OptionHelp &option : optionHelp()) {
-        if (command.options.contains(option.name)) {
-            usage += u" [%1]"_s.arg(optionUsage(option));
-        }
+    for (const OptionHelp &option : optionsOf(command)) {
+        usage += u" [%1]"_s.arg(optionUsage(option));
     }
     return usage;
 }
@@ -332,10 +345,8 @@ QString usageOf(const CommandHelp &command)
 QString commandText(const CommandHelp &command)
 {
     QString text = u"%1\n\n%2\n"_s.arg(usageOf(command), command.description);
-    for (const OptionHelp &option : optionHelp()) {
-        if (command.options.contains(option.name)) {
-            text += u"\n  %1 %2"_s.arg(column(optionUsage(option)), option.description);
-        }
+    for (const OptionHelp &option : optionsOf(command)) {
+        text += u"\n  %1 %2"_s.arg(column(optionUsage(option)), option.description);
     }
     return text;
 }

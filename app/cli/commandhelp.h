@@ -15,6 +15,7 @@ struct OptionHelp
     QString name; ///< long name, without dashes
     QString value; ///< what follows it: `FACTOR`; empty = it is a switch
     QString description; ///< translated
+    QStringList choices {}; ///< values that a shell offers
 };
 
 /// One command as it is documented and checked.
@@ -36,6 +37,10 @@ struct CommandHelp
 /// `lab` → `lab status`, `lab reset` …; empty when the word is no group.
 [[nodiscard]] QList<CommandHelp> commandsOfGroup(const QString &word);
 
+[[nodiscard]] QList<OptionHelp> optionsOf(const CommandHelp &command);
+
+/// `--speed FACTOR`
+[[nodiscard]] QString optionUsage(const OptionHelp &option);
 /// One line: `castello plan FILE [--provider lab] …`.
 [[nodiscard]] QString usageOf(const CommandHelp &command);
 /// Everything about one command.

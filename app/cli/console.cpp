@@ -3,15 +3,12 @@
 #include "app/cli/console.h"
 
 #include "app/cli/interrupt.h"
+#include "app/cli/terminal.h"
 
 #include <QCoreApplication>
 #include <QFile>
 #include <QJsonDocument>
 #include <QTextStream>
-
-#ifdef Q_OS_UNIX
-#include <unistd.h>
-#endif
 
 namespace castello::cli {
 
@@ -24,15 +21,6 @@ void write(FILE *stream, const QString &line)
     const QByteArray bytes = line.toUtf8() + '\n';
     std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stream);
     std::fflush(stream);
-}
-
-bool isInteractive()
-{
-#ifdef Q_OS_UNIX
-    return isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
-#else
-    return false;
-#endif
 }
 
 QString severityWord(Severity severity)

@@ -11,6 +11,11 @@
 #ifdef Q_OS_UNIX
 #include <sys/socket.h>
 #include <unistd.h>
+#else
+#include <QWinEventNotifier>
+
+#include <atomic>
+#include <windows.h>
 #endif
 
 namespace castello::cli {
@@ -77,12 +82,41 @@ TypingCanEnd::~TypingCanEnd()
 
 #else
 
+namespace {
+
+/// Never closed: the handler runs in a thread of its own, at any time.
+HANDLE interruptEvent()
+{
+    static const HANDLE event = CreateEventW(nullptr, FALSE, FALSE, nullptr);
+    return event;
+}
+
+/// What it does not handle ends the process.
+BOOL WINAPI handleControl(DWORD control)
+{
+    static std::atomic_flag wasPressed;
+    return (control == CTRL_C_EVENT || control == CTRL_BREAK_EVENT) && !wasPressed.test_and_set()
+        && SetEvent(interruptEvent());
+}
+
+} // namespace
+
 Interrupt::Interrupt(QObject *parent)
     : QObject(parent)
-{ }
+{
+    connect(
+        new QWinEventNotifier(interruptEvent(), this), &QWinEventNotifier::activated, this, [this] {
+            requestStop();
+        });
+    SetConsoleCtrlHandler(handleControl, TRUE);
+}
 
-Interrupt::~Interrupt() = default;
+Interrupt::~Interrupt()
+{
+    SetConsoleCtrlHandler(handleControl, FALSE);
+}
 
+// The console ends a read at Ctrl+C by itself.
 TypingCanEnd::TypingCanEnd() = default;
 TypingCanEnd::~TypingCanEnd() = default;
 

@@ -3,70 +3,21 @@
 #include "app/cli/secretinput.h"
 
 #include "app/cli/interrupt.h"
+#include "app/cli/terminal.h"
 
 #include <QCoreApplication>
 
 #include <cstdio>
 
-#ifdef Q_OS_UNIX
-#include <termios.h>
-#include <unistd.h>
-#endif
-
 namespace castello::cli {
-
-namespace {
-
-#ifdef Q_OS_UNIX
-
-/// Keeps the terminal from showing what is typed.
-class Unseen
-{
-public:
-    Unseen()
-    {
-        m_isTerminal = tcgetattr(STDIN_FILENO, &m_before) == 0;
-        if (m_isTerminal) {
-            termios hidden = m_before;
-            hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-            tcsetattr(STDIN_FILENO, TCSAFLUSH, &hidden);
-        }
-    }
-    Unseen(const Unseen &) = delete;
-    Unseen &operator=(const Unseen &) = delete;
-    ~Unseen()
-    {
-        if (m_isTerminal) {
-            tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_before);
-            std::fputc('\n', stderr);
-        }
-    }
-    [[nodiscard]] bool isTerminal() const { return m_isTerminal; }
-
-private:
-    termios m_before {};
-    bool m_isTerminal = false;
-};
-
-#else
-
-class Unseen
-{
-public:
-    [[nodiscard]] bool isTerminal() const { return false; }
-};
-
-#endif
-
-} // namespace
 
 Result<Secret> readSecretLine(const QString &prompt)
 {
     QByteArray line;
     line.reserve(4096); // never grown, so that no copy is left behind
     const TypingCanEnd typingCanEnd;
-    const Unseen unseen;
-    if (unseen.isTerminal()) {
+    const HiddenInput input;
+    if (input.isTerminal()) {
         std::fputs((prompt + QStringLiteral(" ")).toUtf8().constData(), stderr);
         std::fflush(stderr);
     }

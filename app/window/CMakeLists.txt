@@ -20,6 +20,7 @@ target_sources(castello_window PRIVATE
     files/autosave.cpp
     files/fileguard.cpp
     files/filewatch.cpp
+    files/openrequests.cpp
     files/recoverydialog.cpp
     files/savedcastle.cpp
     lazypanels.cpp

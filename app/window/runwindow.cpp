@@ -6,6 +6,7 @@
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
 #include "app/window/settings/settings.h"
+#include "backends/http/tlskeys.h"
 #include "backends/secrets/processsecurity.h"
 
 #include <QApplication>
@@ -15,19 +16,36 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-int runWindow(int &argc, char **argv, const QString &file)
+namespace {
+
+/// Outside of a sandbox Qt asks no portal by itself, and so has neither the desktop's file dialogs
+/// nor its dark mode. Desktops made with Qt bring a theme of their own.
+void preferPortals()
+{
+    const QByteArray desktop = qgetenv("XDG_CURRENT_DESKTOP");
+    if (!desktop.isEmpty() && !desktop.contains("KDE") && !desktop.contains("LXQt")
+        && !qEnvironmentVariableIsSet("QT_QPA_PLATFORMTHEME")) {
+        qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
+    }
+}
+
+} // namespace
+
+int runWindow(int &argc, char **argv)
 {
     prepareDrawing();
-    const auto hardened = hardenProcess();
+    preferPortals();
+    const auto hardened = hardenProcess(Inspection::AllowedForPortals);
     QApplication application(argc, argv);
     prepareApplication(application, Settings().preferences().language);
-    if (!hardened) {
-        QMessageBox::critical(nullptr, u"Castello"_s, hardened.error().toString());
+    QGuiApplication::setDesktopFileName(u"org.castello.Castello"_s);
+    if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
+        QMessageBox::critical(nullptr, u"Castello"_s, ready.error().toString());
         return 1;
     }
     applyStyle(application);
     MainWindow window;
-    window.begin(file);
+    window.begin(QCoreApplication::arguments().value(1)); // on Windows argv is no Unicode
     window.show();
     return QApplication::exec();
 }

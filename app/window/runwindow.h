@@ -2,12 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QString>
-
 namespace castello {
 
-/// The application with a window. `file` is the castle to open; empty = the last one, or the
-/// welcome page. Returns the exit code.
-[[nodiscard]] int runWindow(int &argc, char **argv, const QString &file);
+/// Shows the window, with the castle that the first argument names if there is one, until it is
+/// closed. Returns the exit code.
+[[nodiscard]] int runWindow(int &argc, char **argv);
 
 } // namespace castello

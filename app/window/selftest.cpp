@@ -4,22 +4,26 @@
 
 #include "app/panels/canvas/canvasview.h"
 #include "app/startup.h"
+#include "app/tlsselftest.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/files/fileguard.h"
 #include "app/window/files/recoverydialog.h"
 #include "app/window/mainwindow.h"
 #include "app/window/workbench.h"
+#include "model/base/text.h"
 #include "model/plan/planner.h"
 
 #include <QApplication>
 #include <QDirIterator>
 #include <QDockWidget>
 #include <QElapsedTimer>
+#include <QImageReader>
 #include <QPushButton>
 #include <QQmlComponent>
 #include <QQmlEngine>
 #include <QQuickItem>
 #include <QQuickWidget>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 
 #include <cstdio>
@@ -153,6 +157,9 @@ int runSelfTest(int &argc, char **argv)
     for (const char *folder : {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_CACHE_HOME"}) {
         qputenv(folder, home.path().toLocal8Bit());
     }
+#if defined(Q_OS_MACOS) || defined(Q_OS_WIN) // which do not look at those
+    QStandardPaths::setTestModeEnabled(true);
+#endif
     if (!wantsWindow({})) {
         qputenv("QT_QPA_PLATFORM", "offscreen");
         qputenv("QT_QUICK_BACKEND", "software");
@@ -160,6 +167,12 @@ int runSelfTest(int &argc, char **argv)
     qInstallMessageHandler(countWarnings);
     QApplication application(argc, argv);
     prepareApplication(application);
+    if (const auto shaken = tryEd25519Handshake(); !shaken) {
+        qWarning("%s", qUtf8Printable(shaken.error().toString()));
+    }
+    if (!QImageReader::supportedImageFormats().contains("svg")) {
+        qWarning("%s", qUtf8Printable(Text::tr("icons cannot be drawn; install Qt's SVG plugins")));
+    }
     applyStyle(application);
     for (const auto scheme : {Theme::Scheme::Light, Theme::Scheme::Dark}) {
         MainWindow window;
@@ -171,7 +184,11 @@ int runSelfTest(int &argc, char **argv)
         makeEveryQmlFile(&window);
         showDialogs(&window, home.path());
     }
-    return s_warnings == 0 ? 0 : 1;
+    if (s_warnings > 0) {
+        return 1;
+    }
+    std::puts(qUtf8Printable(Text::tr("The window, its dialogs and TLS with Ed25519 work.")));
+    return 0;
 }
 
 } // namespace castello

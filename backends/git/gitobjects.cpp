@@ -3,6 +3,7 @@
 #include "backends/git/gitobjects_p.h"
 
 #include <QDir>
+#include <QFile>
 
 namespace castello::git {
 
@@ -11,6 +12,22 @@ namespace {
 /// Whoever talks to a server waits for it no longer than this, in milliseconds.
 constexpr int kPatience = 30'000;
 
+/// libgit2 knows only where the system that it was built for keeps its authorities, and the
+/// portable archive takes Debian's to others.
+void findSystemAuthorities()
+{
+    if (QFile::exists(QStringLiteral("/etc/ssl/certs/ca-certificates.crt"))) {
+        return;
+    }
+    for (const char *bundle :
+        {"/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", "/etc/ssl/ca-bundle.pem"}) {
+        if (QFile::exists(QString::fromLatin1(bundle))) {
+            git_libgit2_opts(GIT_OPT_SET_SSL_CERT_LOCATIONS, bundle, nullptr);
+            return;
+        }
+    }
+}
+
 } // namespace
 
 // Once, and for as long as the program lives.
@@ -18,6 +35,7 @@ void prepareLibrary()
 {
     static const bool isReady = [] {
         git_libgit2_init();
+        findSystemAuthorities();
         git_libgit2_opts(GIT_OPT_SET_SERVER_CONNECT_TIMEOUT, kPatience);
         git_libgit2_opts(GIT_OPT_SET_SERVER_TIMEOUT, kPatience);
         return true;

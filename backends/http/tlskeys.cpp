@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/tlskeys.h"
 
+#include "model/base/text.h"
+
 #include <QCoreApplication>
+#include <QSslSocket>
 
 #include <openssl/err.h>
 #include <openssl/evp.h>
@@ -35,6 +38,18 @@ QByteArray bodyOfPem(QByteArrayView pem)
 }
 
 } // namespace
+
+Result<void> chooseOpenSslBackend()
+{
+    const QString name = QStringLiteral("openssl");
+    if (QSslSocket::availableBackends().contains(name) && QSslSocket::setActiveBackend(name)) {
+        return {};
+    }
+    return failure(ErrorCode::NotFound,
+        Text::tr("Qt's TLS backend for OpenSSL cannot be loaded, and Talos's Ed25519 certificates "
+                 "need it; install OpenSSL 3 and Qt's plugin tls/qopensslbackend, or unpack "
+                 "Castello's archive again"));
+}
 
 Result<QSslKey> loadPrivateKey(const Secret &pem)
 {

@@ -3,6 +3,7 @@
 #include "backends/secrets/processsecurity.h"
 
 #include <QCoreApplication>
+#include <QFile>
 
 #ifdef Q_OS_WIN
 #include <windows.h>
@@ -19,27 +20,55 @@ namespace castello {
 
 namespace {
 
-bool forbidDumps()
+#if defined(Q_OS_WIN)
+
+bool forbidDumps(Inspection)
 {
-#ifdef Q_OS_WIN
     SetErrorMode(SetErrorMode(0) | SEM_FAILCRITICALERRORS | SEM_NOGPFAULTERRORBOX);
     return true;
-#else
-    const rlimit none {0, 0};
-    bool isForbidden = setrlimit(RLIMIT_CORE, &none) == 0;
-#ifdef Q_OS_LINUX
-    // The limit does not count where the system hands dumps to a program; this does.
-    isForbidden = isForbidden && prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) == 0;
-#endif
-    return isForbidden;
-#endif
 }
+
+#else
+
+bool limitDumps(rlim_t bytes)
+{
+    const rlimit limit {bytes, bytes};
+    return setrlimit(RLIMIT_CORE, &limit) == 0;
+}
+
+#if defined(Q_OS_LINUX)
+
+bool leaveMemoryOutOfDumps()
+{
+    QFile filter(QStringLiteral("/proc/self/coredump_filter"));
+    return filter.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && filter.write("0") == 1;
+}
+
+// A limit of 0 does not count where the system pipes dumps to a program. One of 1 does, and is too
+// small for a file. Source: core(5); Linux, fs/coredump.c.
+bool forbidDumps(Inspection inspection)
+{
+    if (inspection == Inspection::AllowedForPortals && leaveMemoryOutOfDumps()) {
+        return limitDumps(1) || limitDumps(0); // a hard limit cannot be raised
+    }
+    return limitDumps(0) && prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) == 0;
+}
+
+#else
+
+bool forbidDumps(Inspection)
+{
+    return limitDumps(0);
+}
+
+#endif
+#endif
 
 } // namespace
 
-Result<void> hardenProcess()
+Result<void> hardenProcess(Inspection inspection)
 {
-    if (!forbidDumps()) {
+    if (!forbidDumps(inspection)) {
         return failure(ErrorCode::Unexpected,
             QCoreApplication::translate("castello::ProcessSecurity",
                 "crash dumps could not be switched off, so secrets might end in one; run Castello "

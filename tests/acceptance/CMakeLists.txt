@@ -20,6 +20,8 @@ castello_add_acceptance_test(tst_threehosts)
 castello_add_acceptance_test(tst_template)
 castello_add_acceptance_test(tst_livingchanges)
 castello_add_acceptance_test(tst_etcdrescue)
+castello_add_acceptance_test(tst_installed)
+castello_add_acceptance_test(tst_portal)
 
 # Thirty kills at seeded moments; ./dev soak does one after every event.
 add_test(NAME tst_killanywhere COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/soak/kill_anywhere.py

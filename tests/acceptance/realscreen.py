@@ -14,11 +14,11 @@ LONG = 300  # seconds; a sanitizer's build on a busy machine is slow
 AT_SPI = "/usr/libexec/at-spi-bus-launcher"
 
 
-def on_a_screen_of_its_own(script):
+def on_a_screen_of_its_own(script, under=()):
     """Runs the script again, with a screen and buses for itself. Returns its exit code."""
     # Without -noreset the server starts anew when its last client leaves, which is first the bus
     # launcher, and throws out whoever is just then connecting: the window.
-    command = ["xvfb-run", "-a", "-s", "-screen 0 1440x900x24 -noreset", "dbus-run-session", "--",
+    command = [*under, "xvfb-run", "-a", "-s", "-screen 0 1440x900x24 -noreset", "dbus-run-session", "--",
                sys.executable, "-B", script, "--inside"]
     environment = dict(os.environ, QT_LINUX_ACCESSIBILITY_ALWAYS_ON="1", LANGUAGE="en", QT_QPA_PLATFORM="xcb",
                        QT_LOGGING_RULES="qt.accessibility.atspi=false")  # what is asked for may have gone

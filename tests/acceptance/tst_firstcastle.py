@@ -46,7 +46,7 @@ class FirstCastle(SampleCase):
         before = self.boots()
         text = self.castle.read_text()
         self.ok(self.bench.run("set", self.castle, "groups.worker.count", "4"))
-        changed = [(a, b) for a, b in zip(text.splitlines(), self.castle.read_text().splitlines()) if a != b]
+        changed = [(a, b) for a, b in zip(text.splitlines(), self.castle.read_text().splitlines(), strict=True) if a != b]
         self.assertEqual(len(changed), 1, changed)
         plan = self.ok(self.bench.run("plan", self.castle, *on_lab()), 2)
         self.assertIn("1 to create, 0 to change, 0 to destroy", plan.out)

@@ -20,7 +20,7 @@ class LivingChanges(SampleCase):
         return self.bench.api(f"/nodes/pve/qemu/{self.vms()[name]['vmid']}/config")
 
     def set(self, *edits):
-        for path, value in zip(edits[::2], edits[1::2]):
+        for path, value in zip(edits[::2], edits[1::2], strict=True):
             self.ok(self.bench.run("set", self.castle, path, value))
 
     def plan(self, code=2):

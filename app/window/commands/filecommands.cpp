@@ -3,6 +3,7 @@
 #include "app/window/commands/filecommands.h"
 
 #include "app/widgets/confirmation.h"
+#include "app/window/files/openrequests.h"
 #include "app/window/files/savedcastle.h"
 #include "model/edit/newcastle.h"
 
@@ -40,6 +41,7 @@ FileCommands::FileCommands(const Context &context)
     , m_context(context)
 {
     addCommands();
+    connect(new OpenRequests(this), &OpenRequests::requested, this, &FileCommands::openAsking);
 }
 
 void FileCommands::addCommands()

@@ -10,6 +10,10 @@
 #include <QProcess>
 #include <QProcessEnvironment>
 
+#ifdef Q_OS_WIN
+#include <windows.h>
+#endif
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -34,7 +38,7 @@ QProcessEnvironment labEnvironment()
     for (const QString &name : own.keys()) {
         const bool isNeeded = name == "HOME"_L1 || name == "PATH"_L1 || name == "LANG"_L1
             || name.startsWith("LC_"_L1) || name.startsWith("XDG_"_L1)
-            || name.endsWith("SAN_OPTIONS"_L1) || name == "SYSTEMROOT"_L1
+            || name.endsWith("SAN_OPTIONS"_L1) || name.toUpper() == "SYSTEMROOT"_L1
             || name == "LD_LIBRARY_PATH"_L1;
         if (isNeeded) {
             environment.insert(name, own.value(name));
@@ -53,6 +57,10 @@ Result<void> launch(const QString &stateFolder, const LabProgram &program)
     process.setStandardErrorFile(QProcess::nullDevice());
     process.setWorkingDirectory(QDir::rootPath());
     process.setProcessEnvironment(labEnvironment());
+#ifdef Q_OS_WIN // in our console it would end with Ctrl+C, or with that console
+    process.setCreateProcessArgumentsModifier(
+        [](QProcess::CreateProcessArguments *arguments) { arguments->flags |= CREATE_NO_WINDOW; });
+#endif
     if (!process.startDetached()) {
         return failure(ErrorCode::Unexpected,
             QCoreApplication::translate("castello::Lab",

@@ -23,4 +23,4 @@ target_link_libraries(castello_lab_shell
     PRIVATE castello_http castello_lab_client castello_secrets PkgConfig::LibGit2)
 
 qt_add_executable(castello-lab main.cpp)
-target_link_libraries(castello-lab PRIVATE castello_settings castello_lab_shell castello_lab_client castello_secrets)
+target_link_libraries(castello-lab PRIVATE castello_settings castello_http castello_lab_shell castello_lab_client castello_secrets)

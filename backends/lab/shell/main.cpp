@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/http/tlskeys.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/core/faults/faultreader.h"
 #include "backends/lab/shell/controlsocket.h"
@@ -75,8 +76,8 @@ int main(int argc, char **argv)
     });
     parser.process(application);
 
-    if (const auto hardened = hardenProcess(); !hardened) {
-        return complain(hardened.error().toString());
+    if (const auto ready = hardenProcess().and_then(chooseOpenSslBackend); !ready) {
+        return complain(ready.error().toString());
     }
     const auto scenario = scenarioOf(parser.value(u"scenario"_s));
     if (!scenario) {
@@ -124,7 +125,12 @@ int main(int argc, char **argv)
     QObject::connect(&shell, &LabShell::stopRequested, &application, &QCoreApplication::quit);
     QTimer idle;
     QObject::connect(&idle, &QTimer::timeout, &application, [&shell, &state] {
-        const bool isReachable = QFileInfo::exists(labSocketPath(state.path()));
+
+#ifdef Q_OS_WIN // a named pipe is no file
+        const bool isReachable = state.exists();
+#else
+const bool isReachable = QFileInfo::exists(labSocketPath(state.path()));
+#endif
         if (shell.idleTime() > kLongestIdle || !isReachable) {
             QCoreApplication::quit();
         }

@@ -13,8 +13,6 @@ foreach(name tst_runends tst_revealedsecrets tst_snapshotcommand) # with labs of
 endforeach()
 castello_add_test(tst_palette LINK castello_theme)
 
-add_test(NAME tst_selftest COMMAND castello --self-test)
-
 # For the documentation: ./dev screenshots
 qt_add_executable(castello-pictures castello-pictures.cpp ../providers/proxmox/providerpicture.cpp)
 target_link_libraries(castello-pictures PRIVATE castello_settings castello_window Qt6::Test)

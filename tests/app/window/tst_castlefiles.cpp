@@ -7,6 +7,7 @@
 #include "tests/support/windowstage.h"
 
 #include <QAbstractButton>
+#include <QFileOpenEvent>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QTest>
@@ -55,6 +56,7 @@ private Q_SLOTS:
     void keepingMineLetsTheNextSaveWin();
     void aTextThatIsNoCastleIsNotSavedUnasked();
     void whatCannotBeSavedCanBeSavedElsewhere();
+    void aFileFromTheFinderIsOpenedWithoutLosingWork();
     void aClusterIsImported();
     void workThatACrashLeftIsOffered();
     void anotherFilesWorkIsOfferedOnlyWithThatFile();
@@ -143,6 +145,19 @@ void TestCastleFiles::theSampleIsTheSameUntilItIsSaved()
     saveAs(u"mine.castle.yaml"_s);
     trigger(u"file.newFromSample"_s);
     QVERIFY(session.castle().id && session.castle().id != id);
+}
+
+void TestCastleFiles::aFileFromTheFinderIsOpenedWithoutLosingWork()
+{
+    const QString path = m_stage->home.filePath(u"città.castle.yaml"_s);
+    QVERIFY(test::writeFile(path, test::sampleCastleText()));
+    QFileOpenEvent event(path);
+    QCoreApplication::sendEvent(QCoreApplication::instance(), &event);
+    QCOMPARE(m_stage->window->workspace()->session.path(), path);
+    edit();
+    QCoreApplication::sendEvent(QCoreApplication::instance(), &event);
+    QVERIFY(m_stage->window->findChild<QMessageBox *>(u"unsavedQuestion"_s));
+    QVERIFY(m_stage->window->isWindowModified());
 }
 
 void TestCastleFiles::aClusterIsImported()

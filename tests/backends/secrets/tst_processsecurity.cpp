@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/processsecurity.h"
 
+#include <QFile>
 #include <QTest>
 
 #include <csignal>
@@ -36,6 +37,8 @@ class TestProcessSecurity : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void switchesDumpsOff();
+    void portalsMayLookAndDumpsHoldNoMemory();
+    void abortLeavesNoCore_data();
     void abortLeavesNoCore();
 };
 
@@ -52,11 +55,35 @@ void TestProcessSecurity::switchesDumpsOff()
     QCOMPARE(WEXITSTATUS(status), 42);
 }
 
-void TestProcessSecurity::abortLeavesNoCore()
+void TestProcessSecurity::portalsMayLookAndDumpsHoldNoMemory()
 {
     const int status = inChild([] {
+        QFile filter(QStringLiteral("/proc/self/coredump_filter"));
+        rlimit limit {};
+        const bool isDone = hardenProcess(Inspection::AllowedForPortals)
+            && prctl(PR_GET_DUMPABLE) == 1 && getrlimit(RLIMIT_CORE, &limit) == 0
+            && limit.rlim_max <= 1 && filter.open(QIODevice::ReadOnly)
+            && filter.readAll() == "00000000\n";
+        _exit(isDone ? 42 : 1);
+    });
+    QCOMPARE(WEXITSTATUS(status), 42);
+}
+
+void TestProcessSecurity::abortLeavesNoCore_data()
+{
+    QTest::addColumn<Inspection>("inspection");
+    QTest::newRow("command line") << Inspection::Refused;
+    QTest::newRow("window") << Inspection::AllowedForPortals;
+}
+
+void TestProcessSecurity::abortLeavesNoCore()
+{
+    QFETCH(const Inspection, inspection);
+    const int status = inChild([inspection] {
+        const rlimit unlimited {RLIM_INFINITY, RLIM_INFINITY};
+        setrlimit(RLIMIT_CORE, &unlimited);
         std::signal(SIGABRT, SIG_DFL); // QtTest's own handler would report
-        if (hardenProcess()) {
+        if (hardenProcess(inspection)) {
             std::abort();
         }
     });

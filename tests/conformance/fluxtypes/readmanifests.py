@@ -12,7 +12,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent))
-import stranger
+import stranger  # noqa: E402
 
 if "CASTELLO_CONFORMANCE" not in os.environ:
     stranger.skip("Flux's libraries take minutes to build; ./dev conformance does")

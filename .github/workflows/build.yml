@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+name: Build, test and package
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: debian:13
+      options: --init --cap-add SYS_PTRACE # tests watch their programs with strace
+    env:
+      CASTELLO_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git openssh-server
+      - uses: actions/checkout@v5
+        with: {fetch-depth: 0, persist-credentials: false} # clang-tidy asks the history
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash .ci/run
+      - run: ./dev package
+      - uses: actions/upload-artifact@v4
+        with: {name: castello-linux, path: build/packages, if-no-files-found: error}
+
+  # These two zip even where a test failed, so that a person can try the program.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - run: app/packaging/macos.sh test
+      - run: app/packaging/macos.sh zip
+        if: ${{ !cancelled() }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with: {name: castello-macos, path: build/packages, if-no-files-found: error}
+
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 180
+    defaults:
+      run:
+        shell: msys2 {0}
+    steps:
+      - run: git config --global core.autocrlf false # tests compare files byte for byte
+        shell: pwsh
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - uses: msys2/setup-msys2@v2
+        with: {msystem: UCRT64, update: true}
+      - run: app/packaging/windows.sh test
+      - run: app/packaging/windows.sh zip
+        if: ${{ !cancelled() }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with: {name: castello-windows, path: build/packages, if-no-files-found: error}

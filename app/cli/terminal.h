@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QtGlobal>
+
+/// What differs between a Unix terminal and the console of Windows.
+
+namespace castello::cli {
+
+/// Whether a person can be asked: standard input and standard error are a terminal.
+[[nodiscard]] bool isInteractive();
+
+/// While it lives, the terminal does not show what is typed.
+class HiddenInput
+{
+public:
+    HiddenInput();
+    ~HiddenInput();
+    Q_DISABLE_COPY_MOVE(HiddenInput)
+    [[nodiscard]] bool isTerminal() const { return m_isTerminal; }
+
+private:
+    bool m_isTerminal = false;
+    bool m_didEcho = false;
+};
+
+/// While it lives, the console of Windows reads and writes UTF-8; elsewhere it does nothing.
+class Utf8Terminal
+{
+public:
+    Utf8Terminal();
+    ~Utf8Terminal();
+    Q_DISABLE_COPY_MOVE(Utf8Terminal)
+
+#ifdef Q_OS_WIN
+private:
+    unsigned m_inputCodePage;
+    unsigned m_outputCodePage;
+#endif
+};
+
+} // namespace castello::cli
