@@ -935,6 +935,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>&amp;Save anyway</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Replace “%1”?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle in that file is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace it</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::FileGuard</name>
@@ -9473,6 +9485,14 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The window, its dialogs and TLS with Ed25519 work.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” holds an age identity, which is sent to no server; name the entry of a token. If you did not write this castle, do not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>that is no age identity; nothing was stored. Give only the line that begins with AGE-SECRET-KEY-</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -937,6 +937,18 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>&amp;Save anyway</source>
         <translation>&amp;Salva comunque</translation>
     </message>
+    <message>
+        <source>Replace “%1”?</source>
+        <translation>Sostituire “%1”?</translation>
+    </message>
+    <message>
+        <source>The castle in that file is lost.</source>
+        <translation>Il castello in quel file andrà perso.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace it</source>
+        <translation>&amp;Sostituiscilo</translation>
+    </message>
 </context>
 <context>
     <name>castello::FileGuard</name>
@@ -9491,6 +9503,14 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>The window, its dialogs and TLS with Ed25519 work.</source>
         <translation>La finestra, i suoi dialoghi e TLS con Ed25519 funzionano.</translation>
+    </message>
+    <message>
+        <source>“%1” holds an age identity, which is sent to no server; name the entry of a token. If you did not write this castle, do not trust it</source>
+        <translation>“%1” contiene un&apos;identità age, che non viene inviata ad alcun server; indicare la voce di un token. Se questo castello è stato scritto da altri, non fidarsene</translation>
+    </message>
+    <message>
+        <source>that is no age identity; nothing was stored. Give only the line that begins with AGE-SECRET-KEY-</source>
+        <translation>questa non è un&apos;identità age; non è stato salvato nulla. Inserire solo la riga che comincia con AGE-SECRET-KEY-</translation>
     </message>
 </context>
 <context>

@@ -71,6 +71,14 @@ class Installed(SampleCase):
         os.write(terminal, b"shown again\n")
         read_until(terminal, "shown again")
 
+    def test_takes_no_comment_for_an_identity(self):
+        terminal = self.start_in_terminal(self.prefix / "bin/castello", "secret", "set", "age-operator", "--keys", "file:new",
+                                          CASTELLO_PASSPHRASE="a passphrase")
+        read_until(terminal, "not shown")
+        os.write(terminal, b"# created: the first line of age-keygen\n")
+        read_until(terminal, "nothing was stored")
+        self.assertFalse((self.bench.folder / "new").exists())
+
     def test_says_when_qt_lacks_openssl(self):
         settings = self.prefix / "bin/qt.conf"
         settings.write_text("[Paths]\nPlugins=nowhere\n")

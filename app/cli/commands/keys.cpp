@@ -62,6 +62,12 @@ Async<int> secretSet(Arguments arguments, const Console *console, std::stop_toke
     if (!value) {
         co_return std::unexpected(value.error());
     }
+    if (name == kOperatorIdentityName
+        && AgeIdentity::parseFile(*value).value_or(QList<AgeIdentity>()).isEmpty()) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr("that is no age identity; nothing was stored. Give only the line that begins "
+                     "with AGE-SECRET-KEY-"));
+    }
     CASTELLO_CO_TRY(before, (*keys)->read(name));
     const QStringList servers = before ? KeptLogin::parse(*before).servers : QStringList();
     CASTELLO_CO_CHECK((*keys)->write(name, KeptLogin {*value, servers}.toEntry()));

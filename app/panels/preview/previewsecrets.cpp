@@ -109,12 +109,15 @@ void PreviewPanel::save()
     const QByteArray text = m_page->code()->toPlainText().toUtf8();
     whenAllowed(tr("Save real secrets in a file, in clear?"), [this, text] {
         auto *dialog = new QFileDialog(this, tr("Save as"));
+        dialog->setObjectName(u"previewSaveDialog"_s);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setAcceptMode(QFileDialog::AcceptSave);
         dialog->selectFile(m_page->file().section(u'/', -1));
         connect(dialog, &QFileDialog::fileSelected, this, [this, text](const QString &path) {
             QSaveFile file(path);
-            if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0 || !file.commit()) {
+            if (!file.open(QIODevice::WriteOnly)
+                || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
+                || file.write(text) < 0 || !file.commit()) {
                 m_page->setNote(tr("%1 cannot be written: %2").arg(path, file.errorString()));
             }
         });

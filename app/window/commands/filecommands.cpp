@@ -190,14 +190,28 @@ void FileCommands::saveAs(const std::function<void()> &next)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setFileMode(QFileDialog::AnyFile);
-    dialog->setDefaultSuffix(u"castle.yaml"_s);
     dialog->setNameFilters({tr("Castles (*.castle.yaml *.yaml *.yml)"), tr("All files (*)")});
     dialog->setDirectory(folderFor(session.path()));
     dialog->selectFile(session.title() + u".castle.yaml"_s);
     connect(dialog, &QFileDialog::fileSelected, this, [this, next](const QString &path) {
-        saveTo(path, next);
+        saveWithSuffix(path, next);
     });
     dialog->open();
+}
+
+void FileCommands::saveWithSuffix(const QString &chosen, const std::function<void()> &next)
+{
+    const QString path = QFileInfo(chosen).suffix().isEmpty() ? chosen + u".castle.yaml"_s : chosen;
+    if (path == chosen || !QFileInfo::exists(path)) {
+        saveTo(path, next);
+        return;
+    }
+    confirm(m_context.window,
+        {u"replaceFile"_s,
+            tr("Replace “%1”?").arg(QFileInfo(path).fileName()),
+            tr("The castle in that file is lost."),
+            tr("&Replace it")},
+        [this, path, next] { saveTo(path, next); });
 }
 
 void FileCommands::saveTo(const QString &path, const std::function<void()> &next)

@@ -56,6 +56,8 @@ private:
     void startNew();
     void askForFile();
     void saveAs(const std::function<void()> &next);
+    /// A desktop's own dialog has asked only about the name as it was typed.
+    void saveWithSuffix(const QString &chosen, const std::function<void()> &next);
     /// Asks before a text that is no castle takes the place of one that is.
     void saveTo(const QString &path, const std::function<void()> &next);
     void askToReplace(const QString &path, const std::function<void()> &next);

@@ -57,6 +57,7 @@ private Q_SLOTS:
     void aTextThatIsNoCastleIsNotSavedUnasked();
     void whatCannotBeSavedCanBeSavedElsewhere();
     void aFileFromTheFinderIsOpenedWithoutLosingWork();
+    void anAddedSuffixReplacesNothingUnasked();
     void aClusterIsImported();
     void workThatACrashLeftIsOffered();
     void anotherFilesWorkIsOfferedOnlyWithThatFile();
@@ -158,6 +159,19 @@ void TestCastleFiles::aFileFromTheFinderIsOpenedWithoutLosingWork()
     QCoreApplication::sendEvent(QCoreApplication::instance(), &event);
     QVERIFY(m_stage->window->findChild<QMessageBox *>(u"unsavedQuestion"_s));
     QVERIFY(m_stage->window->isWindowModified());
+}
+
+void TestCastleFiles::anAddedSuffixReplacesNothingUnasked()
+{
+    m_stage->window->openSample();
+    trigger(u"file.saveAs"_s);
+    QVERIFY(QFile::exists(saveAs(u"first"_s) + u".castle.yaml"_s));
+    const QString other = m_stage->home.filePath(u"prod.castle.yaml"_s);
+    QVERIFY(test::writeFile(other, "# theirs\n"));
+    trigger(u"file.saveAs"_s);
+    saveAs(u"prod"_s);
+    QVERIFY(m_stage->window->findChild<QMessageBox *>());
+    QCOMPARE(test::contentOf(other), "# theirs\n");
 }
 
 void TestCastleFiles::aClusterIsImported()

@@ -37,6 +37,7 @@ private Q_SLOTS:
     void init();
     void entriesReadBack();
     void goesOnlyWhereItMay();
+    void anAgeIdentityGoesNowhere();
     void firstUseIsTold();
     void allowsMoreServers();
     void keepsUnderAFreeName();
@@ -78,6 +79,17 @@ void TestKeptLogins::goesOnlyWhereItMay()
     }
     m_keys->isEnvironment = true; // bound by its own words there, too
     QCOMPARE(codeOf(await(findLogin(m_keys, u"proxmox"_s, kTheirs))), ErrorCode::Conflict);
+}
+
+void TestKeptLogins::anAgeIdentityGoesNowhere()
+{
+    const Secret identity("# mine\nAGE-SECRET-KEY-1CANARY");
+    for (const QString &name : {QString(kOperatorIdentityName), u"AGE_OPERATOR"_s}) {
+        m_keys->entries[name] = identity;
+        QCOMPARE(codeOf(await(findLogin(m_keys, name, kTheirs))), ErrorCode::InvalidInput);
+        QCOMPARE(codeOf(await(allowServer(m_keys, name, kTheirs))), ErrorCode::InvalidInput);
+        QCOMPARE(m_keys->entries[name], identity);
+    }
 }
 
 void TestKeptLogins::firstUseIsTold()

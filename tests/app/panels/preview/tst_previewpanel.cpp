@@ -6,6 +6,7 @@
 
 #include <QClipboard>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QFrame>
 #include <QLabel>
 #include <QLineEdit>
@@ -14,6 +15,7 @@
 #include <QSignalSpy>
 #include <QStandardPaths>
 #include <QTabBar>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
 #include <QTreeView>
@@ -44,6 +46,7 @@ private Q_SLOTS:
     void filtersFiles();
     void saysThatTheCastleHasErrors();
     void copiesRedactedTextUnasked();
+    void savesForTheOwnerOnly();
     void asksBeforeItReveals();
     void saysWhyItCannotReveal();
     void forgetsWhatItStillAsksFor();
@@ -176,6 +179,20 @@ void TestPreviewPanel::copiesRedactedTextUnasked()
     QTest::mouseClick(find<QToolButton>(u"previewCopy"_s), Qt::LeftButton);
     QVERIFY(!find<QMessageBox>(u"useSecretsQuestion"_s));
     QCOMPARE(QGuiApplication::clipboard()->text(), text());
+}
+
+void TestPreviewPanel::savesForTheOwnerOnly()
+{
+    m_workspace->selection.select(kWorker2);
+    QTest::mouseClick(find<QToolButton>(u"previewSave"_s), Qt::LeftButton);
+    auto *dialog = find<QFileDialog>(u"previewSaveDialog"_s);
+    QVERIFY(dialog);
+    const QTemporaryDir folder;
+    const QFile file(folder.filePath(u"worker.yaml"_s));
+    Q_EMIT dialog->fileSelected(file.fileName());
+    dialog->reject();
+    QVERIFY(file.size() > 0);
+    QVERIFY(!file.permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
 }
 
 void TestPreviewPanel::asksBeforeItReveals()
