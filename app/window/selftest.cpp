@@ -37,13 +37,16 @@ namespace {
 
 int s_warnings = 0;
 
-void countWarnings(QtMsgType type, const QMessageLogContext &, const QString &message)
+void countWarnings(QtMsgType type, const QMessageLogContext &context, const QString &message)
 {
     // What the platform without a screen cannot do is no fault of ours.
     if (type == QtDebugMsg || type == QtInfoMsg || message.startsWith("This plugin does not"_L1)) {
         return;
     }
-    ++s_warnings;
+    // What Qt says of this desktop's drivers and fonts is shown, and fails nothing.
+    if (!QByteArrayView(context.category).startsWith("qt.qpa.")) {
+        ++s_warnings;
+    }
     std::fprintf(stderr, "self-test: %s\n", qUtf8Printable(message));
 }
 

@@ -20,8 +20,7 @@ constexpr qsizetype kLongestSocketPath = 100;
 
 QString defaultLabFolder()
 {
-    const QString state
-        = qEnvironmentVariable("XDG_STATE_HOME", QDir::homePath() + u"/.local/state"_s);
+    const QString state = QStandardPaths::writableLocation(QStandardPaths::GenericStateLocation);
     return QDir(state).filePath(u"castello/lab"_s);
 }
 

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+#include <deque>
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -20,7 +22,7 @@ constexpr int kEdits = 3; ///< of one castle
 template <class T>
 T oneOf(std::initializer_list<T> values)
 {
-    return *rc::gen::elementOf(std::vector<T>(values));
+    return *rc::gen::elementOf(std::deque<T>(values));
 }
 
 Mebibytes gibibytes(std::initializer_list<int> values)
