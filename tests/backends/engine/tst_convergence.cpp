@@ -9,7 +9,7 @@
 
 #include <QTest>
 
-#include <deque>
+#include <tuple>
 
 using namespace castello;
 using namespace castello::test;
@@ -22,7 +22,9 @@ constexpr int kEdits = 3; ///< of one castle
 template <class T>
 T oneOf(std::initializer_list<T> values)
 {
-    return *rc::gen::elementOf(std::deque<T>(values));
+    // Wrapped: rapidcheck cannot pick from libc++'s vector<bool>.
+    return std::get<0>(
+        *rc::gen::elementOf(std::vector<std::tuple<T>>(values.begin(), values.end())));
 }
 
 Mebibytes gibibytes(std::initializer_list<int> values)
