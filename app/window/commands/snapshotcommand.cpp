@@ -57,6 +57,7 @@ SnapshotCommand::SnapshotCommand(
     Workspace *workspace, ActionRegistry *actions, MessageArea *messages, QObject *parent)
     : QObject(parent)
     , m_workspace(workspace)
+    , m_run(&workspace->run)
     , m_action(actions->add(u"castle.snapshot"_s, tr("Back up &etcd")))
     , m_messages(messages)
 {
@@ -65,12 +66,20 @@ SnapshotCommand::SnapshotCommand(
            "After a loss “castello recover” brings it back, on the command line"));
     connect(m_action, &QAction::triggered, this, &SnapshotCommand::begin);
     // The engine's thread ends when its jobs have, before this object does.
-    connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { m_stop.request_stop(); });
+    connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { requestStop(); });
 }
 
 SnapshotCommand::~SnapshotCommand()
 {
-    m_stop.request_stop();
+    requestStop();
+}
+
+void SnapshotCommand::requestStop()
+{
+    // Over there, because whoever waits is woken by the thread that stops.
+    if (m_run) {
+        m_run->engine().post([source = m_stop]() mutable { source.request_stop(); });
+    }
 }
 
 void SnapshotCommand::followState()
@@ -119,8 +128,7 @@ void SnapshotCommand::showProgress(qint64 bytes)
     const QString text = bytes > 0
         ? tr("Backing up etcd: %1 so far…").arg(QLocale().formattedDataSize(bytes))
         : tr("Backing up etcd…");
-    const MessageAction stop {
-        u"stopSnapshot"_s, tr("S&top the backup"), [this] { m_stop.request_stop(); }};
+    const MessageAction stop {u"stopSnapshot"_s, tr("S&top the backup"), [this] { requestStop(); }};
     m_messages->post({kSnapshotMessage, Message::Kind::Information, text, {stop}});
 }
 

@@ -7,6 +7,8 @@
 #include "app/workspace.h"
 #include "backends/engine/etcd/etcdkeeping.h"
 
+#include <QPointer>
+
 #include <stop_token>
 
 namespace castello {
@@ -25,10 +27,12 @@ public:
 private:
     void followState();
     void begin();
+    void requestStop();
     void showProgress(qint64 bytes);
     void showEnd(const Result<KeptEtcd> &kept);
 
     Workspace *m_workspace;
+    QPointer<RunController> m_run; ///< gone first when the window ends
     QAction *m_action;
     MessageArea *m_messages;
     std::stop_source m_stop;

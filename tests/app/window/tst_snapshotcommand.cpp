@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // The window's backup of etcd, of a small cluster in a lab.
+#include "app/run/enginethread.h"
 #include "app/window/commands/snapshotcommand.h"
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
@@ -9,9 +10,12 @@
 #include <QDirIterator>
 #include <QLabel>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <barrier>
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -121,7 +125,16 @@ void TestSnapshotCommand::canBeStopped()
     m_action->trigger();
     auto *stop = m_messages->findChild<QPushButton *>(u"stopSnapshot"_s);
     QVERIFY(stop);
+    // While the engine is held with a socket open, nobody else may touch that socket.
+    QTest::failOnWarning(QRegularExpression(u"another thread"_s));
+    const auto meeting = std::make_shared<std::barrier<>>(2);
+    m_workspace->run.engine().post([meeting] {
+        meeting->arrive_and_wait();
+        meeting->arrive_and_wait();
+    });
+    meeting->arrive_and_wait();
     stop->click();
+    meeting->arrive_and_wait();
     QTRY_VERIFY_WITH_TIMEOUT(m_action->isEnabled(), kLong);
     QTRY_COMPARE(said(), QString());
     QCOMPARE(snapshots(), 1);
