@@ -548,10 +548,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Let it reach a time server (UDP 123), or name one of yours under “ntp” of its network.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The machine&apos;s network is not complete: no gateway or no DNS server answers.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -565,14 +561,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Let the machines reach the internet (registry.k8s.io) and each other (TCP 2379 and 2380).</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kubernetes does not start on the machine: its images cannot be fetched.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror by a patch.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -673,6 +661,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Fix that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let it reach a time server (UDP 123), or name one of yours under “ntp” of its network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes does not start on the machine: its images cannot be fetched.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror by a patch.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5254,10 +5254,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This is no age recipient; write one that begins with age1 and has 62 characters</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5498,10 +5494,6 @@ After: %2</source>
     </message>
     <message>
         <source>Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Take one of these, or another Talos.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5988,10 +5980,6 @@ After: %2</source>
     </message>
     <message>
         <source>the Image Factory could not be asked for Talos %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image is ordered from this computer: it must reach the factory</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7406,14 +7394,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>SSH keys are not supported as recipients; make an age key with age-keygen</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>post-quantum recipients (age1pq1…) are not supported yet; use an X25519 recipient (age1…)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7426,15 +7406,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use an X25519 identity</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>identities of age plugins are not supported; use an X25519 identity</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>SSH keys are not supported as identities; make an age key with age-keygen</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8067,10 +8039,6 @@ After: %2</source>
     </message>
     <message>
         <source>only when its lifetime is over; else do nothing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>where to write: a folder, or the file of a plan</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9492,7 +9460,39 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>that is no age identity; nothing was stored. Give only the line that begins with AGE-SECRET-KEY-</source>
+        <source>This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH public key (ssh-ed25519 …, ssh-rsa …) without commas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>post-quantum keys need OpenSSL 3.5 or later; use Castello&apos;s portable archive, which brings it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is no whole private key in OpenSSH&apos;s form; “ssh-keygen -p -f FILE” writes that form</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>age does not take this SSH key; give a whole one of type ssh-ed25519, or ssh-rsa with 2048 bits or more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the SSH key has a passphrase; give one without, or make an age identity with “castello identity new”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing was stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take one of these, or another Talos.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image is ordered from this computer: it must reach the factory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>where to write: a folder, or the file of a plan</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

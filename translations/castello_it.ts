@@ -5261,10 +5261,6 @@ Dopo: %2</translation>
         <translation>Scrivi il percorso a partire dalla cima del repository: clusters/home.</translation>
     </message>
     <message>
-        <source>This is no age recipient; write one that begins with age1 and has 62 characters</source>
-        <translation>Questo non è un destinatario age; scrivine uno che comincia con age1 e ha 62 caratteri</translation>
-    </message>
-    <message>
         <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
         <translation>Scrivere lettere minuscole, cifre e trattini, con una lettera o una cifra a entrambe le estremità.</translation>
     </message>
@@ -7414,14 +7410,6 @@ Dopo: %2</translation>
         <translation>questa è un&apos;identità age privata; indicare il destinatario pubblico, che inizia con age1</translation>
     </message>
     <message>
-        <source>SSH keys are not supported as recipients; make an age key with age-keygen</source>
-        <translation>le chiavi SSH non sono supportate come destinatari; creare una chiave age con age-keygen</translation>
-    </message>
-    <message>
-        <source>post-quantum recipients (age1pq1…) are not supported yet; use an X25519 recipient (age1…)</source>
-        <translation>i destinatari post-quantum (age1pq1…) non sono ancora supportati; usare un destinatario X25519 (age1…)</translation>
-    </message>
-    <message>
         <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
         <translation>i destinatari hardware (%1…) non sono supportati; usare un destinatario X25519 (age1…)</translation>
     </message>
@@ -7434,16 +7422,8 @@ Dopo: %2</translation>
         <translation>“%1” non è un destinatario age; copiare l&apos;intera riga che inizia con age1</translation>
     </message>
     <message>
-        <source>post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use an X25519 identity</source>
-        <translation>le identità post-quantum (AGE-SECRET-KEY-PQ-1…) non sono ancora supportate; usare un&apos;identità X25519</translation>
-    </message>
-    <message>
         <source>identities of age plugins are not supported; use an X25519 identity</source>
         <translation>le identità dei plugin age non sono supportate; usare un&apos;identità X25519</translation>
-    </message>
-    <message>
-        <source>SSH keys are not supported as identities; make an age key with age-keygen</source>
-        <translation>le chiavi SSH non sono supportate come identità; creare una chiave age con age-keygen</translation>
     </message>
     <message>
         <source>this is a public age recipient; give the identity, which begins with AGE-SECRET-KEY-1</source>
@@ -9509,8 +9489,28 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>“%1” contiene un&apos;identità age, che non viene inviata ad alcun server; indicare la voce di un token. Se questo castello è stato scritto da altri, non fidarsene</translation>
     </message>
     <message>
-        <source>that is no age identity; nothing was stored. Give only the line that begins with AGE-SECRET-KEY-</source>
-        <translation>questa non è un&apos;identità age; non è stato salvato nulla. Inserire solo la riga che comincia con AGE-SECRET-KEY-</translation>
+        <source>This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH public key (ssh-ed25519 …, ssh-rsa …) without commas</source>
+        <translation>Questo non è un destinatario age; copiarne uno intero (age1…, age1pq1…), o una chiave pubblica SSH (ssh-ed25519 …, ssh-rsa …) senza virgole</translation>
+    </message>
+    <message>
+        <source>post-quantum keys need OpenSSL 3.5 or later; use Castello&apos;s portable archive, which brings it</source>
+        <translation>le chiavi post-quantistiche richiedono OpenSSL 3.5 o successivo; usare l&apos;archivio portabile di Castello, che lo contiene</translation>
+    </message>
+    <message>
+        <source>this is no whole private key in OpenSSH&apos;s form; “ssh-keygen -p -f FILE” writes that form</source>
+        <translation>questa non è una chiave privata intera nel formato di OpenSSH; “ssh-keygen -p -f FILE” scrive quel formato</translation>
+    </message>
+    <message>
+        <source>age does not take this SSH key; give a whole one of type ssh-ed25519, or ssh-rsa with 2048 bits or more</source>
+        <translation>age non accetta questa chiave SSH; darne una intera di tipo ssh-ed25519, o ssh-rsa con almeno 2048 bit</translation>
+    </message>
+    <message>
+        <source>the SSH key has a passphrase; give one without, or make an age identity with “castello identity new”</source>
+        <translation>la chiave SSH ha una passphrase; darne una senza, o creare un&apos;identità age con “castello identity new”</translation>
+    </message>
+    <message>
+        <source>nothing was stored</source>
+        <translation>non è stato salvato nulla</translation>
     </message>
 </context>
 <context>

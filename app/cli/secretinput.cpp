@@ -14,14 +14,18 @@ namespace castello::cli {
 Result<Secret> readSecretLine(const QString &prompt)
 {
     QByteArray line;
-    line.reserve(4096); // never grown, so that no copy is left behind
+    constexpr qsizetype kLongest = 16384;
+    line.reserve(kLongest); // never grown, so that no copy is left behind
     const TypingCanEnd typingCanEnd;
     const HiddenInput input;
     if (input.isTerminal()) {
         std::fputs((prompt + QStringLiteral(" ")).toUtf8().constData(), stderr);
         std::fflush(stderr);
     }
-    for (int c = std::getchar(); c != EOF && c != '\n' && line.size() < 4096; c = std::getchar()) {
+    const auto goesOn
+        = [&line] { return line.startsWith("-----BEGIN") && !line.contains("-----END"); };
+    for (int c = std::getchar(); c != EOF && (c != '\n' || goesOn()) && line.size() < kLongest;
+        c = std::getchar()) {
         line.append(char(c));
     }
     if (line.endsWith('\r')) {

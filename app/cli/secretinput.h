@@ -13,8 +13,8 @@
 
 namespace castello::cli {
 
-/// One line from the terminal, unseen, or from standard input when it is none. Errors: InvalidInput
-/// when nothing came.
+/// One line, or one key in PEM form, from the terminal, unseen, or from standard input when it is
+/// none. Errors: InvalidInput when nothing came.
 [[nodiscard]] Result<Secret> readSecretLine(const QString &prompt);
 
 /// The code of a second factor. Errors: InvalidInput (nobody is there to ask).

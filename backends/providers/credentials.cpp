@@ -24,7 +24,7 @@ Async<KeptLogin> readLogin(std::shared_ptr<KeyStore> keys, QString entry)
                 .arg(keys->description(), entry, keys->remedy(entry)));
     }
     // By its value: a castle chooses the name, and stores know several spellings of one.
-    if (kept->reveal().contains("AGE-SECRET-KEY-")) {
+    if (kept->reveal().contains("AGE-SECRET-KEY-") || kept->reveal().contains("PRIVATE KEY-----")) {
         co_return failure(ErrorCode::InvalidInput,
             Text::tr("“%1” holds an age identity, which is sent to no server; name the entry of a "
                      "token. If you did not write this castle, do not trust it")

@@ -7,8 +7,13 @@ target_sources(castello_secrets PRIVATE
     age/ageformat.cpp
     age/agekeys.cpp
     age/agelongfile.cpp
+    age/agepostquantum.cpp
+    age/agessh.cpp
+    age/agestanzas.cpp
     age/agestream.cpp
     age/bech32.cpp
+    age/sshwire.cpp
+    pki/configsecrets.cpp
     sops/bundlefile.cpp
     encryptedfile.cpp
     keystores/environmentkeystore.cpp

@@ -68,6 +68,35 @@ Result<QByteArray> hmacSha256(QByteArrayView key, QByteArrayView data)
     return code.first(size);
 }
 
+Result<Secret> digest(
+    const EVP_MD *function, std::initializer_list<QByteArrayView> parts, qsizetype size)
+{
+    const std::unique_ptr<EVP_MD_CTX, Deleter<EVP_MD_CTX_free>> context(EVP_MD_CTX_new());
+    bool isGood = context && EVP_DigestInit_ex(context.get(), function, nullptr) == 1;
+    for (const QByteArrayView part : parts) {
+        isGood = isGood && EVP_DigestUpdate(context.get(), part.data(), size_t(part.size())) == 1;
+    }
+    QByteArray hash(size > 0 ? size : EVP_MD_get_size(function), '\0');
+    if (!isGood
+        || (size > 0 ? EVP_DigestFinalXOF(context.get(), bytes(hash), size_t(size))
+                     : EVP_DigestFinal_ex(context.get(), bytes(hash), nullptr))
+            != 1) {
+        return cryptoFailure();
+    }
+    return Secret(std::move(hash));
+}
+
+Result<KeyPtr> keyFrom(const char *algorithm, OSSL_PARAM *parameters)
+{
+    const KeyContextPtr context(EVP_PKEY_CTX_new_from_name(nullptr, algorithm, nullptr));
+    EVP_PKEY *key = nullptr;
+    if (!context || EVP_PKEY_fromdata_init(context.get()) != 1
+        || EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_KEYPAIR, parameters) != 1) {
+        return cryptoFailure();
+    }
+    return KeyPtr(key);
+}
+
 Result<Secret> scrypt(QByteArrayView passphrase, QByteArrayView salt, int logN)
 {
     const quint64 n = quint64(1) << logN;

@@ -14,6 +14,11 @@ namespace castello::openssl {
 
 [[nodiscard]] Result<QByteArray> hmacSha256(QByteArrayView key, QByteArrayView data);
 
+/// Of the parts one after the other; `size` is for a function with output of any length.
+[[nodiscard]] Result<Secret> digest(
+    const EVP_MD *function, std::initializer_list<QByteArrayView> parts, qsizetype size = 0);
+/// `algorithm` and parameters by OpenSSL's names.
+[[nodiscard]] Result<KeyPtr> keyFrom(const char *algorithm, OSSL_PARAM *parameters);
 /// scrypt with N = 2^logN, r = 8, p = 1, 32 bytes out (RFC 7914). Takes N KiB of memory.
 [[nodiscard]] Result<Secret> scrypt(QByteArrayView passphrase, QByteArrayView salt, int logN);
 

@@ -82,12 +82,13 @@ void checkGitFolder(const QString &path, Findings &findings)
 /// may be an identity that was pasted by mistake.
 void checkRecipient(const QString &recipient, const QStringList &path, Findings &findings)
 {
-    static const QRegularExpression form(uR"(\Aage1[02-9ac-hj-np-z]{58}\z)"_s);
+    static const QRegularExpression form(
+        uR"(\A(age1[02-9ac-hj-np-z]{58}|age1pq1[02-9ac-hj-np-z]{1952}|ssh-(ed25519|rsa) AAAA[A-Za-z0-9+/=]{64,}( [^,\s]+)*)\z)"_s);
     if (!form.match(recipient).hasMatch()) {
         findings.error("age-recipient",
             path,
-            Text::tr(
-                "This is no age recipient; write one that begins with age1 and has 62 characters"));
+            Text::tr("This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH "
+                     "public key (ssh-ed25519 …, ssh-rsa …) without commas"));
     }
 }
 

@@ -62,11 +62,11 @@ Async<int> secretSet(Arguments arguments, const Console *console, std::stop_toke
     if (!value) {
         co_return std::unexpected(value.error());
     }
-    if (name == kOperatorIdentityName
-        && AgeIdentity::parseFile(*value).value_or(QList<AgeIdentity>()).isEmpty()) {
-        co_return failure(ErrorCode::InvalidInput,
-            Text::tr("that is no age identity; nothing was stored. Give only the line that begins "
-                     "with AGE-SECRET-KEY-"));
+    if (name == kOperatorIdentityName) {
+        if (auto identities = AgeIdentity::parseFile(*value); !identities) {
+            co_return std::unexpected(
+                std::move(identities).error().within(Text::tr("nothing was stored")));
+        }
     }
     CASTELLO_CO_TRY(before, (*keys)->read(name));
     const QStringList servers = before ? KeptLogin::parse(*before).servers : QStringList();

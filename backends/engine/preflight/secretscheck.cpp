@@ -80,7 +80,9 @@ Async<QList<Diagnostic>> checkSecrets(ClusterPointer cluster, Plan plan, std::st
     const QStringList &operators = site->castle.secrets.operators;
     const bool isOperator
         = std::ranges::any_of(identities, [&operators](const AgeIdentity &identity) {
-              return operators.contains(identity.recipient().toString());
+              return std::ranges::any_of(operators, [&identity](const QString &text) {
+                  return AgeRecipient::parse(text) == identity.recipient();
+              });
           });
     // With the secrets at hand another of the operators has let us in.
     if (operators.isEmpty() || (!isOperator && !site->hasAccess())) {

@@ -3,6 +3,7 @@
 #include "backends/secrets/age/age.h"
 
 #include "backends/secrets/age/ageformat.h"
+#include "backends/secrets/age/agestanzas.h"
 #include "backends/secrets/primitives.h"
 #include "model/base/text.h"
 
@@ -19,83 +20,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype kFileKeyBytes = 16;
-constexpr qsizetype kShareBytes = 32;
 constexpr qsizetype kSaltBytes = 16;
 constexpr int kHighestWorkFactor = 22;
-constexpr QByteArrayView kX25519Info = "age-encryption.org/v1/X25519";
+
 const QByteArray kScryptSalt = "age-encryption.org/v1/scrypt"_ba;
 
-/// The file key from a stanza, nothing when the stanza is for somebody else.
-using Unwrapped = Result<std::optional<Secret>>;
-
-Aead wrapping(const Secret &key)
+Result<WrappingKey> scryptWrapKey(const Secret &passphrase, const QByteArray &salt, int workFactor)
 {
-    static const QByteArray zeros(12, '\0'); // each wrapping key is used once
-    return {EVP_chacha20_poly1305(), key.reveal(), zeros};
-}
-
-Unwrapped openFileKey(const Secret &wrapKey, const Stanza &stanza)
-{
-    if (auto fileKey = unseal(wrapping(wrapKey), stanza.body)) {
-        return *fileKey;
-    }
-    return std::nullopt;
-}
-
-bool hasWrappedKey(const Stanza &stanza)
-{
-    return stanza.body.size() == kFileKeyBytes + kTagBytes;
-}
-
-// --- X25519
-// ----------------------------------------------------------------------------------------
-
-Result<Secret> x25519WrapKey(QByteArrayView scalar, QByteArrayView peer, QByteArrayView salt)
-{
-    return x25519(scalar, peer).and_then([salt](const Secret &shared) {
-        return hkdf(shared.reveal(), salt, kX25519Info);
-    });
-}
-
-Result<Stanza> wrapForRecipient(const Secret &fileKey, const AgeRecipient &recipient)
-{
-    const auto ephemeral = AgeIdentity::create();
-    if (!ephemeral) {
-        return std::unexpected(ephemeral.error());
-    }
-    const QByteArray &share = ephemeral->recipient().point();
-    return x25519WrapKey(ephemeral->scalar().reveal(), recipient.point(), share + recipient.point())
-        .and_then([&](const Secret &key) { return seal(wrapping(key), fileKey.reveal()); })
-        .transform([&](const QByteArray &body) {
-            return Stanza {{"X25519"_ba, encodeBase64(share)}, body};
-        });
-}
-
-Unwrapped unwrapX25519(const Stanza &stanza, const AgeIdentity &identity)
-{
-    if (stanza.arguments.first() != "X25519") {
-        return std::nullopt;
-    }
-    const QByteArray share
-        = stanza.arguments.size() == 2 ? decodeBase64(stanza.arguments[1]) : QByteArray();
-    if (share.size() != kShareBytes || !hasWrappedKey(stanza)) {
-        return damaged("header");
-    }
-    const auto key
-        = x25519WrapKey(identity.scalar().reveal(), share, share + identity.recipient().point());
-    if (!key) {
-        return damaged("header");
-    }
-    return openFileKey(*key, stanza);
-}
-
-// --- scrypt
-// ----------------------------------------------------------------------------------------
-
-Result<Secret> scryptWrapKey(const Secret &passphrase, const QByteArray &salt, int workFactor)
-{
-    return scrypt(passphrase.reveal(), kScryptSalt + salt, workFactor);
+    return scrypt(passphrase.reveal(), kScryptSalt + salt, workFactor)
+        .transform([](const Secret &key) { return WrappingKey {key}; });
 }
 
 Unwrapped unwrapScrypt(const Stanza &stanza, const Secret &passphrase)
@@ -108,18 +41,15 @@ Unwrapped unwrapScrypt(const Stanza &stanza, const Secret &passphrase)
     const QByteArray salt = hasArguments ? decodeBase64(stanza.arguments[1]) : QByteArray();
     const QString factor = hasArguments ? QString::fromLatin1(stanza.arguments[2]) : QString();
     if (salt.size() != kSaltBytes || !decimal.match(factor).hasMatch()
-        || factor.toInt() > kHighestWorkFactor || !hasWrappedKey(stanza)) {
+        || factor.toInt() > kHighestWorkFactor) {
         return damaged("header");
     }
     const auto key = scryptWrapKey(passphrase, salt, factor.toInt());
     if (!key) {
         return std::unexpected(key.error());
     }
-    return openFileKey(*key, stanza);
+    return openStanza(stanza, key);
 }
-
-// --- The file
-// --------------------------------------------------------------------------------------
 
 Result<Secret> newFileKey()
 {
@@ -207,7 +137,7 @@ Result<Beginning> age::beginFile(const QList<AgeRecipient> &recipients)
     }
     QList<Stanza> stanzas;
     for (const AgeRecipient &recipient : recipients) {
-        const auto stanza = wrapForRecipient(*fileKey, recipient);
+        const auto stanza = wrapFileKey(*fileKey, recipient);
         if (!stanza) {
             return std::unexpected(stanza.error());
         }
@@ -222,7 +152,7 @@ Result<Secret> age::openHeader(const Header &header, const QList<AgeIdentity> &i
 {
     const auto unwrap = [&identities](const Stanza &stanza) -> Unwrapped {
         for (const AgeIdentity &identity : identities) {
-            if (auto fileKey = unwrapX25519(stanza, identity); !fileKey || *fileKey) {
+            if (auto fileKey = unwrapFileKey(stanza, identity); !fileKey || *fileKey) {
                 return fileKey;
             }
         }
@@ -260,13 +190,10 @@ Result<QByteArray> encryptWithPassphrase(
     if (!fileKey || !salt) {
         return cryptoFailure();
     }
-    return scryptWrapKey(passphrase, *salt, workFactor)
-        .and_then([&](const Secret &key) { return seal(wrapping(key), fileKey->reveal()); })
-        .and_then([&](const QByteArray &body) {
-            const Stanza stanza {
-                {"scrypt"_ba, encodeBase64(*salt), QByteArray::number(workFactor)}, body};
-            return writeHeader(*fileKey, {stanza});
-        })
+    return sealStanza({"scrypt"_ba, encodeBase64(*salt), QByteArray::number(workFactor)},
+        scryptWrapKey(passphrase, *salt, workFactor),
+        *fileKey)
+        .and_then([&](const Stanza &stanza) { return writeHeader(*fileKey, {stanza}); })
         .and_then(
             [&](const QByteArray &header) { return writeFile({*fileKey, header}, plaintext); });
 }

@@ -4,7 +4,7 @@
 
 #include "backends/secrets/age/agekeys.h"
 
-/// Files as the `age` program reads and writes them: X25519 recipients and passphrases.
+/// Files as the `age` program reads and writes them: to recipients (agekeys.h) or a passphrase.
 /// Source: C2SP age specification; test vectors of C2SP/CCTV.
 
 namespace castello {

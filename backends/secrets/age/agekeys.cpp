@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/age/agekeys.h"
 
+#include "backends/secrets/age/agestanzas.h"
 #include "backends/secrets/age/bech32.h"
+#include "backends/secrets/age/sshwire.h"
 #include "backends/secrets/primitives.h"
 #include "model/base/text.h"
 
@@ -15,33 +17,32 @@ namespace {
 constexpr qsizetype kKeyBytes = 32;
 const QByteArray kRecipientPrefix = "age"_ba;
 const QByteArray kIdentityPrefix = "age-secret-key-"_ba;
+const QByteArray kPostQuantumRecipient = "age1pq"_ba;
+const QByteArray kPostQuantumIdentity = "age-secret-key-pq-"_ba;
 
 std::unexpected<Error> refusal(const QString &message)
 {
     return failure(ErrorCode::InvalidInput, message);
 }
 
+bool isPem(const Secret &text)
+{
+    return text.reveal().trimmed().startsWith("-----BEGIN");
+}
+
 /// Why a recipient of another kind cannot be used.
 QString explainRecipient(QStringView text, const QByteArray &prefix)
 {
-    if (text.startsWith("AGE-"_L1, Qt::CaseInsensitive)) {
+    if (text.contains("AGE-"_L1, Qt::CaseInsensitive) || text.contains("PRIVATE KEY"_L1)) {
         return Text::tr(
             "this is a private age identity; give the public recipient, which begins with age1");
-    }
-    if (text.startsWith("ssh-"_L1)) {
-        return Text::tr(
-            "SSH keys are not supported as recipients; make an age key with age-keygen");
-    }
-    if (prefix == "age1pq") {
-        return Text::tr("post-quantum recipients (age1pq1…) are not supported yet; use an X25519 "
-                        "recipient (age1…)");
     }
     if (prefix == "age1tag" || prefix == "age1tagpq") {
         return Text::tr(
             "hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)")
             .arg(QString::fromLatin1(prefix + '1'));
     }
-    if (prefix.startsWith("age1")) {
+    if (prefix.startsWith("age1") && prefix != kPostQuantumRecipient) {
         return Text::tr(
             "recipients of the age plugin %1 are not supported; use an X25519 recipient (age1…)")
             .arg(QString::fromLatin1(prefix.sliced(4)));
@@ -50,20 +51,12 @@ QString explainRecipient(QStringView text, const QByteArray &prefix)
         .arg(text);
 }
 
-QString explainIdentity(QByteArrayView text, const QByteArray &prefix)
+QString explainIdentity(const QByteArray &prefix)
 {
-    if (prefix == "age-secret-key-pq-") {
-        return Text::tr("post-quantum identities (AGE-SECRET-KEY-PQ-1…) are not supported yet; use "
-                        "an X25519 identity");
-    }
     if (prefix.startsWith("age-plugin-")) {
         return Text::tr("identities of age plugins are not supported; use an X25519 identity");
     }
-    if (text.startsWith("-----BEGIN")) {
-        return Text::tr(
-            "SSH keys are not supported as identities; make an age key with age-keygen");
-    }
-    if (prefix == kRecipientPrefix) {
+    if (prefix == kRecipientPrefix || prefix == kPostQuantumRecipient) {
         return Text::tr("this is a public age recipient; give the identity, which begins with "
                         "AGE-SECRET-KEY-1");
     }
@@ -73,51 +66,88 @@ QString explainIdentity(QByteArrayView text, const QByteArray &prefix)
 
 } // namespace
 
-Result<AgeRecipient> AgeRecipient::parse(QStringView text)
+AgeRecipient AgeRecipient::of(AgeKeyType type, const QByteArray &publicKey)
 {
-    const auto decoded = decodeBech32(text.toLatin1());
-    if (!decoded || decoded->prefix != kRecipientPrefix || decoded->data.size() != kKeyBytes) {
-        return refusal(explainRecipient(text, decoded ? decoded->prefix : QByteArray()));
-    }
     AgeRecipient recipient;
-    recipient.m_point = decoded->data;
+    recipient.m_type = type;
+    recipient.m_publicKey = publicKey;
+    recipient.m_text = QString::fromLatin1(type == AgeKeyType::X25519
+            ? encodeBech32({kRecipientPrefix, publicKey})
+            : type == AgeKeyType::PostQuantum
+            ? encodeBech32({kPostQuantumRecipient, publicKey})
+            : age::readSshPublicKey(publicKey)->name + ' ' + publicKey.toBase64());
     return recipient;
 }
 
-QString AgeRecipient::toString() const
+Result<AgeRecipient> AgeRecipient::parse(QStringView text)
 {
-    return QString::fromLatin1(encodeBech32({kRecipientPrefix, m_point}));
+    if (text.startsWith("ssh-"_L1)) {
+        const QByteArray wire = QByteArray::fromBase64(text.split(u' ').value(1).toLatin1());
+        return age::readSshPublicKey(wire).transform([&](const age::SshPublicKey &key) {
+            AgeRecipient recipient = of(key.type, wire);
+            recipient.m_text = text.toString();
+            return recipient;
+        });
+    }
+    const auto [prefix, key] = decodeBech32(text.toLatin1()).value_or(Bech32());
+    if (prefix == kRecipientPrefix && key.size() == kKeyBytes) {
+        return of(AgeKeyType::X25519, key);
+    }
+    if (prefix == kPostQuantumRecipient && key.size() == age::kPostQuantumKeyBytes) {
+        return of(AgeKeyType::PostQuantum, key);
+    }
+    return refusal(explainRecipient(text, prefix));
 }
 
-Result<AgeIdentity> AgeIdentity::create()
+Result<AgeIdentity> AgeIdentity::create(AgeKeyType type)
 {
     return openssl::randomBytes(kKeyBytes).and_then(
-        [](QByteArray random) { return fromScalar(Secret(std::move(random))); });
+        [type](QByteArray random) { return of(type, Secret(std::move(random))); });
 }
 
-Result<AgeIdentity> AgeIdentity::fromScalar(Secret scalar)
+Result<AgeIdentity> AgeIdentity::of(AgeKeyType type, Secret privateKey)
 {
-    auto point = openssl::x25519PublicKey(scalar.reveal());
-    if (!point) {
-        return std::unexpected(std::move(point).error());
+    const bool isClassic = type == AgeKeyType::X25519;
+    const auto publicKey = isClassic ? openssl::x25519PublicKey(privateKey.reveal())
+                                     : age::postQuantumPublicKey(privateKey);
+    if (!publicKey) {
+        return std::unexpected(publicKey.error());
     }
+    Bech32 text {
+        isClassic ? kIdentityPrefix : kPostQuantumIdentity, privateKey.reveal().toByteArray()};
     AgeIdentity identity;
-    identity.m_scalar = std::move(scalar);
-    identity.m_recipient.m_point = std::move(*point);
+    identity.m_text = Secret(encodeBech32(text).toUpper());
+    wipe(text.data);
+    identity.m_privateKey = std::move(privateKey);
+    identity.m_recipient = AgeRecipient::of(type, *publicKey);
     return identity;
 }
 
 Result<AgeIdentity> AgeIdentity::parse(const Secret &text)
 {
-    auto decoded = decodeBech32(text.reveal());
-    if (!decoded || decoded->prefix != kIdentityPrefix || decoded->data.size() != kKeyBytes) {
-        return refusal(explainIdentity(text.reveal(), decoded ? decoded->prefix : QByteArray()));
+    if (isPem(text)) {
+        return age::readSshPrivateKey(text.reveal().trimmed())
+            .transform([&text](const age::SshPrivateKey &key) {
+                AgeIdentity identity;
+                identity.m_text = text;
+                identity.m_privateKey = key.value;
+                identity.m_recipient = AgeRecipient::of(key.type, key.publicKey);
+                return identity;
+            });
     }
-    return fromScalar(Secret(std::move(decoded->data)));
+    auto [prefix, key] = decodeBech32(text.reveal()).value_or(Bech32());
+    if ((prefix != kIdentityPrefix && prefix != kPostQuantumIdentity) || key.size() != kKeyBytes) {
+        return refusal(explainIdentity(prefix));
+    }
+    return of(prefix == kIdentityPrefix ? AgeKeyType::X25519 : AgeKeyType::PostQuantum,
+        Secret(std::move(key)));
 }
 
 Result<QList<AgeIdentity>> AgeIdentity::parseFile(const Secret &text)
 {
+    if (isPem(text)) {
+        return parse(text).transform([](const AgeIdentity &only) { return QList {only}; });
+    }
     QList<AgeIdentity> identities;
     QByteArrayView rest = text.reveal();
     for (int number = 1; !rest.isEmpty(); ++number) {
@@ -139,14 +169,6 @@ Result<QList<AgeIdentity>> AgeIdentity::parseFile(const Secret &text)
             "there is no age identity in the text; give a line that begins with AGE-SECRET-KEY-1"));
     }
     return identities;
-}
-
-Secret AgeIdentity::toText() const
-{
-    QByteArray scalar = m_scalar.reveal().toByteArray();
-    QByteArray text = encodeBech32({kIdentityPrefix, scalar}).toUpper();
-    wipe(scalar);
-    return Secret(std::move(text));
 }
 
 } // namespace castello

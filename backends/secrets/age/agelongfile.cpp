@@ -12,7 +12,7 @@ using namespace age;
 namespace {
 
 /// A hundred recipients have one of twelve thousand bytes.
-constexpr qint64 kLongestHeader = 64 * 1024;
+constexpr qint64 kLongestHeader = 1 << 20; ///< a post-quantum recipient takes 1.5 KiB
 
 } // namespace
 

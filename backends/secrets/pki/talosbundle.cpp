@@ -3,6 +3,7 @@
 #include "backends/secrets/pki/talosbundle.h"
 
 #include "backends/secrets/openssl.h"
+#include "backends/secrets/pki/configsecrets.h"
 #include "backends/secrets/pki/pki.h"
 #include "model/base/text.h"
 #include "model/yaml/yamlemitter.h"
@@ -286,31 +287,6 @@ Result<SecretsBundle> secretsFromYaml(const YamlValue &yaml)
     return bundle;
 }
 
-/// What `secrets.yaml` would hold, from where a control plane's config has it.
-static YamlValue secretsOfConfig(const YamlValue &config)
-{
-    static const QList<std::pair<QString, QString>> places {
-        {u"cluster.id"_s, u"cluster.id"_s},
-        {u"cluster.secret"_s, u"cluster.secret"_s},
-        {u"secrets.bootstraptoken"_s, u"cluster.token"_s},
-        {u"secrets.secretboxencryptionsecret"_s, u"cluster.secretboxEncryptionSecret"_s},
-        {u"secrets.aescbcencryptionsecret"_s, u"cluster.aescbcEncryptionSecret"_s},
-        {u"trustdinfo.token"_s, u"machine.token"_s},
-        {u"certs.etcd"_s, u"cluster.etcd.ca"_s},
-        {u"certs.k8s"_s, u"cluster.ca"_s},
-        {u"certs.k8saggregator"_s, u"cluster.aggregatorCA"_s},
-        {u"certs.k8sserviceaccount"_s, u"cluster.serviceAccount"_s},
-        {u"certs.os"_s, u"machine.ca"_s},
-    };
-    YamlValue secrets = YamlValue::mapping();
-    for (const auto &[to, from] : places) {
-        if (const YamlValue *value = findYamlValue(config, from.split(u'.'))) {
-            secrets = withYamlValue(secrets, to.split(u'.'), *value).value_or(secrets);
-        }
-    }
-    return secrets;
-}
-
 Secret writeSecretsYaml(const SecretsBundle &bundle)
 {
     return Secret(emitYaml(secretsToYaml(bundle), kTalosStyle));
@@ -319,8 +295,10 @@ Secret writeSecretsYaml(const SecretsBundle &bundle)
 Result<SecretsBundle> readSecretsYaml(const Secret &text)
 {
     const auto documents = readYamlDocuments(text.reveal());
-    if (documents && !documents->isEmpty() && documents->first().find(u"machine")) {
-        return secretsFromYaml(secretsOfConfig(documents->first()));
+    if (documents && std::ranges::any_of(*documents, [](const YamlValue &it) {
+            return it.find(u"machine") != nullptr;
+        })) {
+        return secretsFromYaml(secretsOfConfig(*documents));
     }
     const auto yaml = readYaml(text.reveal());
     if (!yaml) {

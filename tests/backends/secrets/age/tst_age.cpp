@@ -145,7 +145,7 @@ void TestAge::refusesOtherRecipientsByName_data()
     const auto withPrefix = [](const QByteArray &prefix) {
         return QString::fromLatin1(encodeBech32({prefix, QByteArray(40, 'k')}));
     };
-    QTest::newRow("post-quantum") << withPrefix("age1pq"_ba) << u"post-quantum"_s;
+    QTest::newRow("post-quantum, cut short") << withPrefix("age1pq"_ba) << u"whole line"_s;
     QTest::newRow("tag") << withPrefix("age1tag"_ba) << u"age1tag1"_s;
     QTest::newRow("plugin") << withPrefix("age1yubikey"_ba) << u"yubikey"_s;
     QTest::newRow("wrong length") << withPrefix("age"_ba) << u"not an age recipient"_s;

@@ -41,17 +41,6 @@ Vector readVector(const QString &path)
     return vector;
 }
 
-bool isPostQuantum(const QByteArray &identity)
-{
-    return identity.startsWith("AGE-SECRET-KEY-PQ-1");
-}
-
-bool needsPostQuantum(const Vector &vector)
-{
-    const auto identities = vector.fields.values("identity");
-    return !identities.isEmpty() && std::ranges::all_of(identities, isPostQuantum);
-}
-
 Result<Secret> decrypt(const Vector &vector)
 {
     // Ours takes what does not look armored for binary; the kit says what it is meant to be.
@@ -65,9 +54,7 @@ Result<Secret> decrypt(const Vector &vector)
     }
     QList<AgeIdentity> identities;
     for (const QByteArray &text : vector.fields.values("identity")) {
-        if (!isPostQuantum(text)) {
-            identities.append(*AgeIdentity::parse(Secret(text)));
-        }
+        identities.append(*AgeIdentity::parse(Secret(text)));
     }
     return decryptAge(vector.file, identities);
 }
@@ -101,7 +88,6 @@ class TestAgeTestkit : public QObject
 private Q_SLOTS:
     void behavesAsExpected_data();
     void behavesAsExpected();
-    void postQuantumIsRefusedByName();
 };
 
 void TestAgeTestkit::behavesAsExpected_data()
@@ -127,29 +113,13 @@ void TestAgeTestkit::behavesAsExpected()
     }
     const Vector vector = readVector(path);
     QVERIFY(vector.fields.contains("expect"));
-    if (needsPostQuantum(vector)) {
-        QSKIP("unsupported: post-quantum identity");
-    }
+
     const auto decrypted = decrypt(vector);
     QCOMPARE(outcome(decrypted), QString::fromLatin1(vector.fields.value("expect")));
     if (decrypted) {
         QCOMPARE(QCryptographicHash::hash(decrypted->reveal(), QCryptographicHash::Sha256).toHex(),
             vector.fields.value("payload"));
     }
-}
-
-void TestAgeTestkit::postQuantumIsRefusedByName()
-{
-    const QString folder = kitFolder();
-    if (!QFileInfo::exists(folder)) {
-        QSKIP("needs the vectors: ./dev conformance fetches them");
-    }
-    const Vector vector = readVector(folder + u"/hybrid"_s);
-    const auto identity = AgeIdentity::parse(Secret(vector.fields.value("identity")));
-    QVERIFY(!identity.has_value());
-    QVERIFY(identity.error().message.contains(u"post-quantum"_s));
-    QCOMPARE(decryptAge(vector.file, {*AgeIdentity::create()}).error().code,
-        ErrorCode::PermissionDenied);
 }
 
 QTEST_GUILESS_MAIN(TestAgeTestkit)

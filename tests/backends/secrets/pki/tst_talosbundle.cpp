@@ -3,6 +3,8 @@
 #include "backends/secrets/openssl.h"
 #include "backends/secrets/pki/pki.h"
 #include "backends/secrets/pki/talosbundle.h"
+#include "model/generate/talos/machineconfig.h"
+#include "model/yaml/yamlemitter.h"
 #include "tests/support/shared.h"
 
 #include <QRegularExpression>
@@ -77,6 +79,16 @@ private Q_SLOTS:
     void readsTalosFiles_data();
     void readsTalosFiles();
     void refusesTalosInvalidFile();
+
+    void isReadFromAConfigOfEveryContract()
+    {
+        const SecretsBundle bundle = createSecretsBundle(QDateTime::currentDateTimeUtc()).value();
+        for (const QString &name : TalosContract::supportedNames()) {
+            const Secret config(
+                emitYamlDocuments(machineConfigDocuments({}, bundle, *TalosContract::find(name))));
+            QVERIFY2(readSecretsYaml(config) == bundle, qPrintable(name));
+        }
+    }
 
 private:
     SecretsBundle m_bundle;

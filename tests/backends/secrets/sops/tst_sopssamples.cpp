@@ -74,15 +74,13 @@ void TestSopsSamples::readsFilesOfSops()
     }
     const auto document = decrypt(
         folder + u'/' + sample[u"file"].toString(), folder + u'/' + sample[u"key"].toString());
-    if (!sample.contains(u"go_sops_output")) { // for keys that we do not have: refused by name
-        QVERIFY(!document.has_value());
-        QVERIFY(document.error().message.contains(u"post-quantum"_s));
-        return;
-    }
+
     QVERIFY2(document.has_value(), document ? "" : qPrintable(document.error().toString()));
-    const QByteArray clear = sample[u"go_sops_output"].toString().toUtf8();
-    const SopsFormat format = sopsFormatOf(sample[u"file"].toString());
-    QVERIFY(*document == sops::readFormat(clear, format).value());
+    if (sample.contains(u"go_sops_output")) { // of the post-quantum one, its MAC is all we have
+        const QByteArray clear = sample[u"go_sops_output"].toString().toUtf8();
+        const SopsFormat format = sopsFormatOf(sample[u"file"].toString());
+        QVERIFY(*document == sops::readFormat(clear, format).value());
+    }
 }
 
 void TestSopsSamples::judgesAsSopsDoes_data()
