@@ -18,6 +18,7 @@ target_sources(castello_app PRIVATE
     cli/commands/lab.cpp
     cli/commands/plan.cpp
     cli/commands/rehearse.cpp
+    cli/commands/report.cpp
     cli/commands/secrets.cpp
     cli/commands/status.cpp
     cli/commands/validate.cpp
@@ -36,7 +37,7 @@ target_sources(castello_app PRIVATE
     startup.cpp
     tlsselftest.cpp
 )
-target_link_libraries(castello_app PUBLIC castello_opening)
+target_link_libraries(castello_app PUBLIC castello_opening PRIVATE castello_archive)
 qt_add_resources(castello_app samples PREFIX /samples BASE ${CMAKE_SOURCE_DIR}/resources/samples
     FILES ${CMAKE_SOURCE_DIR}/resources/samples/tazlab.castle.yaml)
 

@@ -1,5 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
+add_subdirectory(archive)
 add_subdirectory(async)
 add_subdirectory(flux)
 add_subdirectory(git)

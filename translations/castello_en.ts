@@ -664,15 +664,55 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Let it reach a time server (UDP 123), or name one of yours under “ntp” of its network.</source>
+        <source>Let it reach a time server (UDP 123; since Talos v1.14 also TCP 4460), or name one of yours under “ntp” of its network.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Kubernetes does not start on the machine: its images cannot be fetched.</source>
+        <source>The VM does not run.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror by a patch.</source>
+        <source>Somebody switched it off, or its host ran out of memory; deploy again to start it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An image cannot be pulled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let the machine reach the registry that is named, or check its mirror (cluster.registryMirrors) with authority and login (sources).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A service or container fails on the machine.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its own last words are shown; look first at the castle&apos;s patches, sysctls and memory.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Images are still being pulled, or containers made.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run again to wait on; a mirror nearby (cluster.registryMirrors) makes it quicker.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No control plane is up yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What each part waits for is shown; “talosctl logs” and “talosctl dmesg” say more.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes does not start on the machine; often its images cannot be fetched.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror (cluster.registryMirrors).</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2624,6 +2664,10 @@ Drag it onto the canvas, or press Enter.</source>
             <numerusform>given up after %n minutes; look at the machine, then run again to go on from here</numerusform>
         </translation>
     </message>
+    <message>
+        <source>came up meanwhile: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Planner</name>
@@ -3276,6 +3320,38 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>a cluster&apos;s folder that is not within the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an offline castle that needs the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a patch that mounts Longhorn&apos;s old folder on the system disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a patch with a field that a document of this contract replaces</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an address, authority or login of a source that is none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a release with a known fault</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a release that cannot do what the castle asks of it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a release that asks for a newer Kubernetes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn on machines that would isolate their workloads</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9460,7 +9536,139 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>the Image Factory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not Ready at this moment: %1. If that lasts, a deploy says what Talos knows of it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>with “cni: none” the deploy stops where the pod network is due, unless a patch brings one; with “cni: cilium” Castello installs it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No changes; a deploy would only wait for machines to be Ready.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos goes one minor version at a time: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take %1 or later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs Talos %2, which cannot read configs of contract %3; write the old versions.contract again, or first upgrade every machine: “%4”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2 runs, and it is upgraded one minor version at a time: %3. Write each, or its newest patch release, as versions.%4 and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is %1, written or by default, and it reaches to %2. %3 is free.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH public key (ssh-ed25519 …, ssh-rsa …) without commas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos refuses %1 beside the document %2, which replaces it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write it as a patch with “apiVersion: v1alpha1” and “kind: %1”, or keep an older versions.contract.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This patch mounts /var/lib/longhorn, which lies on the system disk; take that mount out unless replicas live there: the castle&apos;s Longhorn uses /var/mnt/longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This does not fit here; write it like %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is no certificate; paste the PEM of the authority that signed the server&apos;s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This must name an entry of the key store that begins with “registry”; “castello secret set registry” keeps USER:PASSWORD there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle still needs the internet; write %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt is on the internet; take this component out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take one of these, or Talos %1. On a living castle upgrade Talos first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2 asks for Kubernetes v1.%3 or later; raise versions.kubernetes, or take an older %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn enters the host&apos;s iscsid</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn is untested with this contract; v1.13 is the safe choice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no login of a registry; keep USER:PASSWORD there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos to be in its stage “running”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer must reach it; or name your own as sources.imageFactory, or bring the image as a file: “castello images add FILE”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux met an encrypted file, and its Kustomization has no spec.decryption; “castello identity cluster FILE” says how the castle&apos;s get one. Give your own the provider sops and the Secret sops-age</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; install yours with “castello kubeconfig FILE”, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos to run from its disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleting takes Datastore.Allocate, which lets a token delete anything on %1, so Castello asks for it nowhere. As root on %2 run: pvesm free %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not the file that %2 needs; fetch %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if it is a VNet, SDN.Use on /sdn/zones/ZONE/%1 is missing; Datacenter, SDN, VNets shows its ZONE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not let the token set these tags: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>under Datacenter, Options, set User Tag Access to “free”, or to “list” with these among its Predefined Tags; none of them may be among the Registered Tags</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9480,19 +9688,55 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>where to write: a folder, or the file of a plan or report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show, then write a redacted archive for a bug report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>upload the Talos image from a file; without IMAGE, say which to fetch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>nothing was stored</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Take one of these, or another Talos.</source>
+        <source>%1 is there already; name another file with --out</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the image is ordered from this computer: it must reach the factory</source>
+        <source>That is the whole report. What looks like a secret was taken out; names and addresses of your machines and servers were not. It is sent nowhere.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>where to write: a folder, or the file of a plan</source>
+        <source>Write it? Type yes:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The report is %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  sending %1 as %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fetch exactly that, then name it: castello images add FILE IMAGE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No image is missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no TLS; write https://, or take its authority out</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

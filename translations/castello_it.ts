@@ -550,10 +550,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>La macchina non riesce a regolare l&apos;orologio, e senza l&apos;ora esatta non si unisce a nessuno.</translation>
     </message>
     <message>
-        <source>Let it reach a time server (UDP 123), or name one of yours under “ntp” of its network.</source>
-        <translation>Consentirle di raggiungere un server dell&apos;ora (UDP 123), o indicarne uno proprio in “ntp” della sua rete.</translation>
-    </message>
-    <message>
         <source>The machine&apos;s network is not complete: no gateway or no DNS server answers.</source>
         <translation>La rete della macchina non è completa: non risponde il gateway o non risponde il server DNS.</translation>
     </message>
@@ -568,14 +564,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Let the machines reach the internet (registry.k8s.io) and each other (TCP 2379 and 2380).</source>
         <translation>Consentire alle macchine di raggiungere Internet (registry.k8s.io) e di raggiungersi tra loro (TCP 2379 e 2380).</translation>
-    </message>
-    <message>
-        <source>Kubernetes does not start on the machine: its images cannot be fetched.</source>
-        <translation>Kubernetes non parte sulla macchina: le sue immagini non si possono scaricare.</translation>
-    </message>
-    <message>
-        <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror by a patch.</source>
-        <translation>Consentire alla macchina di raggiungere Internet (registry.k8s.io, ghcr.io), o darle un mirror con una patch.</translation>
     </message>
     <message>
         <source>The network of the pods does not start: the images of the CNI cannot be fetched, or none is installed.</source>
@@ -676,6 +664,58 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Fix that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
         <translation>Rimediare, oppure impostare “imageTransfer: upload”: allora è questo computer a scaricare l&apos;immagine.</translation>
+    </message>
+    <message>
+        <source>Let it reach a time server (UDP 123; since Talos v1.14 also TCP 4460), or name one of yours under “ntp” of its network.</source>
+        <translation>Farle raggiungere un server dell&apos;ora (UDP 123; da Talos v1.14 anche TCP 4460), o indicarne uno proprio sotto “ntp” della sua rete.</translation>
+    </message>
+    <message>
+        <source>The VM does not run.</source>
+        <translation>La VM non è in esecuzione.</translation>
+    </message>
+    <message>
+        <source>Somebody switched it off, or its host ran out of memory; deploy again to start it.</source>
+        <translation>Qualcuno l&apos;ha spenta, o il suo host ha esaurito la memoria; ripetere il deploy per avviarla.</translation>
+    </message>
+    <message>
+        <source>An image cannot be pulled.</source>
+        <translation>Non si riesce a scaricare un&apos;immagine.</translation>
+    </message>
+    <message>
+        <source>Let the machine reach the registry that is named, or check its mirror (cluster.registryMirrors) with authority and login (sources).</source>
+        <translation>Far raggiungere alla macchina il registry indicato, o controllarne il mirror (cluster.registryMirrors) con autorità e accesso (sources).</translation>
+    </message>
+    <message>
+        <source>A service or container fails on the machine.</source>
+        <translation>Un servizio o un container fallisce sulla macchina.</translation>
+    </message>
+    <message>
+        <source>Its own last words are shown; look first at the castle&apos;s patches, sysctls and memory.</source>
+        <translation>Sono mostrate le sue ultime parole; guardare prima patch, sysctl e memoria del castello.</translation>
+    </message>
+    <message>
+        <source>Images are still being pulled, or containers made.</source>
+        <translation>Le immagini sono ancora in scaricamento, o i container in creazione.</translation>
+    </message>
+    <message>
+        <source>Run again to wait on; a mirror nearby (cluster.registryMirrors) makes it quicker.</source>
+        <translation>Eseguire di nuovo per attendere ancora; con un mirror vicino (cluster.registryMirrors) si fa prima.</translation>
+    </message>
+    <message>
+        <source>No control plane is up yet.</source>
+        <translation>Nessun control plane è ancora attivo.</translation>
+    </message>
+    <message>
+        <source>What each part waits for is shown; “talosctl logs” and “talosctl dmesg” say more.</source>
+        <translation>È mostrato che cosa attende ogni parte; “talosctl logs” e “talosctl dmesg” dicono di più.</translation>
+    </message>
+    <message>
+        <source>Kubernetes does not start on the machine; often its images cannot be fetched.</source>
+        <translation>Kubernetes non parte sulla macchina; spesso non si riesce a scaricarne le immagini.</translation>
+    </message>
+    <message>
+        <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror (cluster.registryMirrors).</source>
+        <translation>Far raggiungere internet alla macchina (registry.k8s.io, ghcr.io), o darle un mirror (cluster.registryMirrors).</translation>
     </message>
 </context>
 <context>
@@ -2630,6 +2670,10 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
             <numerusform>abbandonato dopo %n minuti; controllare la macchina, poi eseguire di nuovo per riprendere da qui</numerusform>
         </translation>
     </message>
+    <message>
+        <source>came up meanwhile: %1</source>
+        <translation>nel frattempo avviati: %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::Planner</name>
@@ -3283,6 +3327,38 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>a cluster&apos;s folder that is not within the repository</source>
         <translation>una cartella del cluster che non è dentro il repository</translation>
+    </message>
+    <message>
+        <source>an offline castle that needs the internet</source>
+        <translation>un castello offline che ha bisogno di internet</translation>
+    </message>
+    <message>
+        <source>a patch that mounts Longhorn&apos;s old folder on the system disk</source>
+        <translation>una patch che monta la vecchia cartella di Longhorn sul disco di sistema</translation>
+    </message>
+    <message>
+        <source>a patch with a field that a document of this contract replaces</source>
+        <translation>una patch con un campo che in questo contratto è sostituito da un documento</translation>
+    </message>
+    <message>
+        <source>an address, authority or login of a source that is none</source>
+        <translation>un indirizzo, un&apos;autorità o un accesso di una sorgente non valido</translation>
+    </message>
+    <message>
+        <source>a release with a known fault</source>
+        <translation>una release con un difetto noto</translation>
+    </message>
+    <message>
+        <source>a release that cannot do what the castle asks of it</source>
+        <translation>una release che non sa fare ciò che il castello le chiede</translation>
+    </message>
+    <message>
+        <source>a release that asks for a newer Kubernetes</source>
+        <translation>una release che richiede un Kubernetes più recente</translation>
+    </message>
+    <message>
+        <source>Longhorn on machines that would isolate their workloads</source>
+        <translation>Longhorn su macchine che isolerebbero i loro carichi</translation>
     </message>
 </context>
 <context>
@@ -5504,10 +5580,6 @@ Dopo: %2</translation>
         <translation>Talos %1 esegue Kubernetes da v1.%2 a v1.%3, non %4</translation>
     </message>
     <message>
-        <source>Take one of these, or another Talos.</source>
-        <translation>Scegline una di queste, o un altro Talos.</translation>
-    </message>
-    <message>
         <source>“gitops.workloads” needs Flux; write its version as versions.flux</source>
         <translation>“gitops.workloads” richiede Flux; scriverne la versione come versions.flux</translation>
     </message>
@@ -5993,10 +6065,6 @@ Dopo: %2</translation>
     <message>
         <source>the Image Factory could not be asked for Talos %1: %2</source>
         <translation>non è stato possibile chiedere Talos %1 alla Image Factory: %2</translation>
-    </message>
-    <message>
-        <source>the image is ordered from this computer: it must reach the factory</source>
-        <translation>l’immagine viene ordinata da questo computer: deve raggiungere la factory</translation>
     </message>
     <message>
         <source>the Image Factory does not build Talos %1</source>
@@ -8059,10 +8127,6 @@ Dopo: %2</translation>
         <translation>solo quando la sua durata di vita è finita; altrimenti non fare nulla</translation>
     </message>
     <message>
-        <source>where to write: a folder, or the file of a plan</source>
-        <translation>dove scrivere: una cartella, o il file di un piano</translation>
-    </message>
-    <message>
         <source>do what this plan says, and nothing else, without asking</source>
         <translation>fare ciò che dice questo piano, e nient’altro, senza chiedere</translation>
     </message>
@@ -9489,8 +9553,140 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>“%1” contiene un&apos;identità age, che non viene inviata ad alcun server; indicare la voce di un token. Se questo castello è stato scritto da altri, non fidarsene</translation>
     </message>
     <message>
+        <source>the Image Factory</source>
+        <translation>l&apos;Image Factory</translation>
+    </message>
+    <message>
+        <source>not Ready at this moment: %1. If that lasts, a deploy says what Talos knows of it</source>
+        <translation>in questo momento non Ready: %1. Se dura, un deploy dice che cosa ne sa Talos</translation>
+    </message>
+    <message>
+        <source>with “cni: none” the deploy stops where the pod network is due, unless a patch brings one; with “cni: cilium” Castello installs it</source>
+        <translation>con “cni: none” il deploy si ferma dove serve la rete dei pod, se nessuna patch ne porta una; con “cni: cilium” la installa Castello</translation>
+    </message>
+    <message>
+        <source>No changes; a deploy would only wait for machines to be Ready.</source>
+        <translation>Nessuna modifica; un deploy attenderebbe soltanto che le macchine siano Ready.</translation>
+    </message>
+    <message>
+        <source>Talos goes one minor version at a time: %1</source>
+        <translation>Talos procede di una versione minore alla volta: %1</translation>
+    </message>
+    <message>
+        <source>Take %1 or later.</source>
+        <translation>Usare %1 o successiva.</translation>
+    </message>
+    <message>
+        <source>%1 runs Talos %2, which cannot read configs of contract %3; write the old versions.contract again, or first upgrade every machine: “%4”</source>
+        <translation>%1 esegue Talos %2, che non sa leggere le configurazioni del contratto %3; riscrivere il vecchio versions.contract, o prima aggiornare ogni macchina: “%4”</translation>
+    </message>
+    <message>
+        <source>%1 %2 runs, and it is upgraded one minor version at a time: %3. Write each, or its newest patch release, as versions.%4 and deploy</source>
+        <translation>È in esecuzione %1 %2, che si aggiorna di una versione minore alla volta: %3. Scrivere ciascuna, o la sua patch più recente, in versions.%4 ed eseguire il deploy</translation>
+    </message>
+    <message>
+        <source>This is %1, written or by default, and it reaches to %2. %3 is free.</source>
+        <translation>Questo è %1, scritto o predefinito, e arriva fino a %2. %3 è libera.</translation>
+    </message>
+    <message>
         <source>This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH public key (ssh-ed25519 …, ssh-rsa …) without commas</source>
         <translation>Questo non è un destinatario age; copiarne uno intero (age1…, age1pq1…), o una chiave pubblica SSH (ssh-ed25519 …, ssh-rsa …) senza virgole</translation>
+    </message>
+    <message>
+        <source>Talos refuses %1 beside the document %2, which replaces it</source>
+        <translation>Talos rifiuta %1 accanto al documento %2, che lo sostituisce</translation>
+    </message>
+    <message>
+        <source>Write it as a patch with “apiVersion: v1alpha1” and “kind: %1”, or keep an older versions.contract.</source>
+        <translation>Scriverlo come patch con “apiVersion: v1alpha1” e “kind: %1”, o tenere un versions.contract precedente.</translation>
+    </message>
+    <message>
+        <source>This patch mounts /var/lib/longhorn, which lies on the system disk; take that mount out unless replicas live there: the castle&apos;s Longhorn uses /var/mnt/longhorn</source>
+        <translation>Questa patch monta /var/lib/longhorn, che sta sul disco di sistema; togliere quel mount se non ci sono repliche: il Longhorn del castello usa /var/mnt/longhorn</translation>
+    </message>
+    <message>
+        <source>This does not fit here; write it like %1</source>
+        <translation>Questo qui non va bene; scriverlo come %1</translation>
+    </message>
+    <message>
+        <source>This is no certificate; paste the PEM of the authority that signed the server&apos;s</source>
+        <translation>Questo non è un certificato; incollare il PEM dell&apos;autorità che ha firmato quello del server</translation>
+    </message>
+    <message>
+        <source>This must name an entry of the key store that begins with “registry”; “castello secret set registry” keeps USER:PASSWORD there</source>
+        <translation>Qui va il nome di una voce dell&apos;archivio delle chiavi che cominci con “registry”; “castello secret set registry” vi conserva UTENTE:PASSWORD</translation>
+    </message>
+    <message>
+        <source>The castle still needs the internet; write %1</source>
+        <translation>Il castello ha ancora bisogno di internet; scrivere %1</translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt is on the internet; take this component out</source>
+        <translation>Let&apos;s Encrypt sta su internet; togliere questo componente</translation>
+    </message>
+    <message>
+        <source>Take one of these, or Talos %1. On a living castle upgrade Talos first.</source>
+        <translation>Usare una di queste, oppure Talos %1. In un castello vivo aggiornare prima Talos.</translation>
+    </message>
+    <message>
+        <source>%1 %2 asks for Kubernetes v1.%3 or later; raise versions.kubernetes, or take an older %1</source>
+        <translation>%1 %2 richiede Kubernetes v1.%3 o successivo; alzare versions.kubernetes, o usare un %1 precedente</translation>
+    </message>
+    <message>
+        <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn enters the host&apos;s iscsid</source>
+        <translation>Su queste macchine il workloadIsolation di Talos è spento, perché Longhorn entra nell&apos;iscsid dell&apos;host</translation>
+    </message>
+    <message>
+        <source>Longhorn is untested with this contract; v1.13 is the safe choice.</source>
+        <translation>Longhorn non è stato provato con questo contratto; la scelta sicura è v1.13.</translation>
+    </message>
+    <message>
+        <source>“%1” is no login of a registry; keep USER:PASSWORD there</source>
+        <translation>“%1” non è un accesso a un registry; conservarvi UTENTE:PASSWORD</translation>
+    </message>
+    <message>
+        <source>Talos to be in its stage “running”</source>
+        <translation>che Talos sia nella fase “running”</translation>
+    </message>
+    <message>
+        <source>this computer must reach it; or name your own as sources.imageFactory, or bring the image as a file: “castello images add FILE”</source>
+        <translation>questo computer deve raggiungerla; oppure indicarne una propria in sources.imageFactory, o portare l&apos;immagine come file: “castello images add FILE”</translation>
+    </message>
+    <message>
+        <source>Flux met an encrypted file, and its Kustomization has no spec.decryption; “castello identity cluster FILE” says how the castle&apos;s get one. Give your own the provider sops and the Secret sops-age</source>
+        <translation>Flux ha trovato un file cifrato e la sua Kustomization non ha spec.decryption; “castello identity cluster FILE” dice come darlo a quelle del castello. Alle proprie dare il provider sops e il Secret sops-age</translation>
+    </message>
+    <message>
+        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; install yours with “castello kubeconfig FILE”, then deploy again</source>
+        <translation>la macchina si è unita e le serve una rete dei pod, che con “cni: none” non viene installata; installare la propria con “castello kubeconfig FILE”, poi ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
+        <translation>la macchina è di nuovo in modalità di manutenzione: l&apos;installazione è fallita, o è stata riavviata nel frattempo. Verificare che possa scaricare l&apos;immagine dell&apos;installer e ripetere il deploy</translation>
+    </message>
+    <message>
+        <source>Talos to run from its disk</source>
+        <translation>che Talos parta dal suo disco</translation>
+    </message>
+    <message>
+        <source>Deleting takes Datastore.Allocate, which lets a token delete anything on %1, so Castello asks for it nowhere. As root on %2 run: pvesm free %3</source>
+        <translation>Per eliminare serve Datastore.Allocate, con cui un token può eliminare tutto su %1: perciò Castello non lo chiede. Come root su %2 eseguire: pvesm free %3</translation>
+    </message>
+    <message>
+        <source>“%1” is not the file that %2 needs; fetch %3</source>
+        <translation>“%1” non è il file che serve a %2; scaricare %3</translation>
+    </message>
+    <message>
+        <source>if it is a VNet, SDN.Use on /sdn/zones/ZONE/%1 is missing; Datacenter, SDN, VNets shows its ZONE</source>
+        <translation>se è una VNet, manca SDN.Use su /sdn/zones/ZONE/%1; Datacenter, SDN, VNets ne mostra la ZONE</translation>
+    </message>
+    <message>
+        <source>%1 does not let the token set these tags: %2</source>
+        <translation>%1 non permette al token di impostare questi tag: %2</translation>
+    </message>
+    <message>
+        <source>under Datacenter, Options, set User Tag Access to “free”, or to “list” with these among its Predefined Tags; none of them may be among the Registered Tags</source>
+        <translation>in Datacenter, Options impostare User Tag Access su “free”, o su “list” con questi tra i Predefined Tags; nessuno deve stare tra i Registered Tags</translation>
     </message>
     <message>
         <source>post-quantum keys need OpenSSL 3.5 or later; use Castello&apos;s portable archive, which brings it</source>
@@ -9509,8 +9705,56 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>la chiave SSH ha una passphrase; darne una senza, o creare un&apos;identità age con “castello identity new”</translation>
     </message>
     <message>
+        <source>where to write: a folder, or the file of a plan or report</source>
+        <translation>dove scrivere: una cartella, o il file di un piano o di un rapporto</translation>
+    </message>
+    <message>
+        <source>show, then write a redacted archive for a bug report</source>
+        <translation>mostra, poi scrive un archivio senza segreti per segnalare un bug</translation>
+    </message>
+    <message>
+        <source>upload the Talos image from a file; without IMAGE, say which to fetch</source>
+        <translation>carica l&apos;immagine di Talos da un file; senza IMAGE dice quale scaricare</translation>
+    </message>
+    <message>
         <source>nothing was stored</source>
         <translation>non è stato salvato nulla</translation>
+    </message>
+    <message>
+        <source>%1 is there already; name another file with --out</source>
+        <translation>%1 esiste già; indicare un altro file con --out</translation>
+    </message>
+    <message>
+        <source>That is the whole report. What looks like a secret was taken out; names and addresses of your machines and servers were not. It is sent nowhere.</source>
+        <translation>Questo è tutto il rapporto. Ciò che sembra un segreto è stato tolto; nomi e indirizzi di macchine e server no. Non viene inviato a nessuno.</translation>
+    </message>
+    <message>
+        <source>Write it? Type yes:</source>
+        <translation>Scriverlo? Digitare yes:</translation>
+    </message>
+    <message>
+        <source>The report is %1.</source>
+        <translation>Il rapporto è %1.</translation>
+    </message>
+    <message>
+        <source>%1 needs %2</source>
+        <translation>A %1 serve %2</translation>
+    </message>
+    <message>
+        <source>  sending %1 as %2</source>
+        <translation>  invio di %1 come %2</translation>
+    </message>
+    <message>
+        <source>Fetch exactly that, then name it: castello images add FILE IMAGE</source>
+        <translation>Scaricare esattamente quello, poi indicarlo: castello images add FILE IMAGE</translation>
+    </message>
+    <message>
+        <source>No image is missing.</source>
+        <translation>Non manca nessuna immagine.</translation>
+    </message>
+    <message>
+        <source>%1 has no TLS; write https://, or take its authority out</source>
+        <translation>%1 non ha TLS; scrivere https://, o toglierne l’autorità</translation>
     </message>
 </context>
 <context>

@@ -36,6 +36,8 @@ const QHash<QString, Command> &commands()
         {u"recover"_s, recover},
         {u"images list"_s, imagesList},
         {u"images prune"_s, imagesPrune},
+        {u"images add"_s, imagesAdd},
+        {u"report"_s, report},
         {u"rehearse"_s, rehearse},
         {u"provider check"_s, providerCheck},
         {u"provider commands"_s, providerCommands},

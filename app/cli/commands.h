@@ -30,6 +30,9 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> imagesPrune(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> imagesAdd(
+    Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> report(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> rehearse(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> providerCheck(

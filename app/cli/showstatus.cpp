@@ -47,7 +47,8 @@ QList<Row> rowsOf(const Cluster &cluster, const Ownership &ownership)
             row.vm = ours.take(machine.id);
         } else if (const auto hidden = std::ranges::find_if(world.vms,
                        [&machine](const ObservedVm &vm) {
-                           return vm.name == machine.name && !vm.trouble.isEmpty();
+                           return (vm.name == machine.name || vm.likelyName == machine.name)
+                               && !vm.trouble.isEmpty();
                        });
             hidden != world.vms.cend()) {
             row.vm = *hidden; // its host does not answer

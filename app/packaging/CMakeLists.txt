@@ -14,7 +14,8 @@ list(TRANSFORM pages PREPEND ${CMAKE_SOURCE_DIR}/)
 install(FILES ${pages} ${CMAKE_SOURCE_DIR}/LICENSE TYPE DOC)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs TYPE DOC)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/samples DESTINATION ${CMAKE_INSTALL_DOCDIR}/resources)
-install(FILES ${CMAKE_SOURCE_DIR}/resources/castle.schema.json DESTINATION ${CMAKE_INSTALL_DOCDIR}/resources)
+install(FILES ${CMAKE_SOURCE_DIR}/resources/castle.schema.json ${CMAKE_SOURCE_DIR}/resources/versions.yaml
+    DESTINATION ${CMAKE_INSTALL_DOCDIR}/resources)
 
 if(WIN32)
     install(TARGETS castello-window)

@@ -17,6 +17,7 @@ target_sources(castello_engine PRIVATE
     files/generate.cpp
     files/generatedfolder.cpp
     files/infrastructure.cpp
+    files/registrylogins.cpp
     files/rekey.cpp
     files/sitesecrets.cpp
     flux/certificates.cpp
@@ -41,6 +42,8 @@ target_sources(castello_engine PRIVATE
     preflight/imagecheck.cpp
     preflight/preflight.cpp
     preflight/secretscheck.cpp
+    report/bugreport.cpp
+    report/redaction.cpp
     site.cpp
     stepdurations.cpp
     steps/etcdsnapshot.cpp
@@ -48,6 +51,7 @@ target_sources(castello_engine PRIVATE
     steps/fluxrequests.cpp
     steps/fluxsteps.cpp
     steps/kubernetessteps.cpp
+    steps/layerbelow.cpp
     steps/longhornremoval.cpp
     steps/machineidentity.cpp
     steps/providersteps.cpp

@@ -6,6 +6,7 @@
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/machineconfig.h"
 #include "model/plan/ownership.h"
+#include "model/plan/providerplanner.h"
 #include "model/providers/providerkind.h"
 
 #include <algorithm>
@@ -123,8 +124,12 @@ Async<TalosPresence> Cluster::presence(const IpAddress &address, std::stop_token
 
 Result<GeneratedFile> Cluster::machineConfig(const Machine &machine) const
 {
-    return generateMachineConfig(
-        castle, machine, *site->contract, site->access().bundle, site->extraSubjectNames);
+    return generateMachineConfig(castle,
+        kindAt(castle, machine.host).planner.withLivingDisks(machine, vms.value(machine.id)),
+        *site->contract,
+        site->access().bundle,
+        site->extraSubjectNames,
+        site->secrets->logins);
 }
 
 Result<KubernetesClient> Cluster::kubernetes() const

@@ -77,7 +77,8 @@ struct Cluster
     /// Who answers there; precondition: hasAccess. Errors: as probeTalos.
     [[nodiscard]] Async<TalosPresence> presence(
         const IpAddress &address, std::stop_token stop) const;
-    /// What the castle describes now; precondition: hasAccess. Errors: as generateMachineConfig.
+    /// What the castle describes now; precondition: hasAccess, loadRegistryLogins. Errors: as
+    /// generateMachineConfig.
     [[nodiscard]] Result<GeneratedFile> machineConfig(const Machine &machine) const;
     /// By the castle's endpoint; precondition: hasAccess.
     /// Errors: InvalidInput (the endpoint makes no URL).

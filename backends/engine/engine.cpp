@@ -5,6 +5,7 @@
 #include "backends/engine/etcd/recoverystate.h"
 #include "backends/engine/executor.h"
 #include "backends/engine/files/infrastructure.h"
+#include "backends/engine/files/registrylogins.h"
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/lease.h"
@@ -158,6 +159,7 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
                      "make a second cluster")
                 .arg(bundlePath(*site)));
     }
+    CASTELLO_CO_CHECK(loadRegistryLogins(site));
     if (site->hasAccess()) {
         CASTELLO_CO_CHECK(compareConfigs(cluster, &world, stop));
     }

@@ -4,6 +4,7 @@
 
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/lease.h"
+#include "backends/engine/steps/layerbelow.h"
 #include "backends/engine/steps/steps.h"
 
 #include <QCoreApplication>
@@ -76,7 +77,11 @@ Async<QString> EngineExecutor::execute(Step step, StepNotes *context, std::stop_
                     .arg(bundlePath(*cluster->site)));
         }
     }
+    std::stop_source stepEnds;
+    auto watch = steps::watchLayerBelow(cluster, step, context, stepEnds.get_token());
     auto result = co_await row.function(cluster, step, context, stop);
+    stepEnds.request_stop();
+    co_await std::move(watch);
     co_return result;
 }
 

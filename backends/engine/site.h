@@ -14,6 +14,7 @@
 #include "backends/providers/provider.h"
 #include "backends/secrets/keystores/keystore.h"
 #include "model/generate/talos/taloscontract.h"
+#include "model/generate/talos/talossettings.h"
 
 #include <chrono>
 #include <functional>
@@ -28,6 +29,7 @@ namespace castello {
 struct OpenedSecrets
 {
     std::optional<ClusterAccess> access;
+    RegistryLogins logins; ///< see loadRegistryLogins
 };
 
 /// Where one castle lives and how it is reached: the real place or the lab. Constant after it was

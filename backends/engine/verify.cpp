@@ -17,7 +17,7 @@ QString objectionTo(const Verification &found, Plan::Purpose purpose)
         return Text::tr("the machines are gone, but what is listed above is still there.") + u' '
             + found.advice;
     }
-    if (found.now.plan.isEmpty()) {
+    if (!found.now.plan.hasChanges()) {
         return {};
     }
     return purpose == Plan::Purpose::Deploy

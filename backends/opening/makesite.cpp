@@ -31,11 +31,10 @@ Result<std::shared_ptr<Site>> makeSite(const Castle &castle)
     return site;
 }
 
-Result<void> setSources(
-    Site &site, const QUrl &factoryUrl, const QUrl &releasesUrl, const TlsTrust &trust)
+Result<void> setSources(Site &site, const SourceServer &images, const SourceServer &flux)
 {
-    const auto factory = ImageFactory::create(factoryUrl, trust, site.addresses);
-    const auto releases = FluxReleases::create(releasesUrl, trust, site.addresses);
+    const auto factory = ImageFactory::create(images.url, images.trust, site.addresses);
+    const auto releases = FluxReleases::create(flux.url, flux.trust, site.addresses);
     if (!factory || !releases) {
         return std::unexpected(factory ? releases.error() : factory.error());
     }

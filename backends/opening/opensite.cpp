@@ -8,6 +8,7 @@
 #include "backends/opening/tokens.h"
 #include "model/base/text.h"
 
+#include <QCryptographicHash>
 #include <QFileInfo>
 
 namespace castello {
@@ -15,6 +16,22 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Castles share these caches: what the server of one of them gave is kept from the others.
+QString cacheFor(const QString &folder, const QString &source)
+{
+    const QByteArray hash = QCryptographicHash::hash(source.toUtf8(), QCryptographicHash::Sha256);
+    return source.isEmpty() ? folder : folder + u'/' + QString::fromLatin1(hash.first(16).toHex());
+}
+
+SourceServer sourceAt(const Sources &sources, const QString &own, const QUrl &usual)
+{
+    SourceServer server {own.isEmpty() ? usual : QUrl(own).adjusted(QUrl::StripTrailingSlash), {}};
+    if (const QByteArray pem = sources.authorityAt(own); !pem.isEmpty()) {
+        server.trust.anchor = GivenAuthorities {pem};
+    }
+    return server;
+}
 
 Result<std::shared_ptr<Site>> openFiles(
     const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)
@@ -62,13 +79,14 @@ Async<SitePointer> openRealSite(Castle castle,
     }
     const std::shared_ptr<Site> site = *opened;
     if (const auto set = setSources(*site,
-            ImageFactory::defaultUrl(),
-            FluxReleases::defaultUrl(),
-            {SystemAuthorities {}, {}, {}});
+            sourceAt(castle.sources, castle.sources.imageFactory, ImageFactory::defaultUrl()),
+            sourceAt(castle.sources, castle.sources.fluxReleases, FluxReleases::defaultUrl()));
         !set) {
         co_return std::unexpected(set.error());
     }
-    ProviderOpening opening = openingAt(*site, imageFolder());
+    ProviderOpening opening
+        = openingAt(*site, cacheFor(imageFolder(), castle.sources.imageFactory));
+    site->fluxFolder = cacheFor(site->fluxFolder, castle.sources.fluxReleases);
     opening.logins = logins;
     for (const QString &key : castle.providers.keys()) {
         opening.key = key;

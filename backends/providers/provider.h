@@ -120,6 +120,8 @@ public:
     /// default refused.
     [[nodiscard]] virtual Async<void> adopt(
         Machine machine, ObservedVm vm, OwnershipClaim claim, std::stop_token stop) const;
+    /// Which release it runs, once it was observed; may be empty.
+    [[nodiscard]] virtual QString release() const { return {}; }
     /// What brings a VM that is to be adopted into sight, translated.
     [[nodiscard]] virtual QString adviceOnUnseenVm() const;
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/plan/plan.h"
+#include "model/plan/trouble.h"
 
 #include <optional>
 
@@ -22,6 +23,8 @@ public:
     /// Passes on what somebody else's log says, line by line; the last one is what the step waits
     /// for now. Precondition: not empty.
     virtual void relay(const QStringList &lines) = 0;
+    /// What the layer below says now. While that gets on, the step is given more time.
+    virtual void explain(const QList<Trouble> &) { }
     /// Says what a person should know although the step goes on; it is told at the end once more.
     virtual void warn(const QString &warning) = 0;
     /// Journals a fact (the id of a task) and returns when it is on the disk. Never a secret.

@@ -153,12 +153,17 @@ Result<void> Journal::recordFact(const StepId &step, const QString &key, const Q
         {{u"event"_s, u"fact"_s}, {u"step"_s, step}, {u"key"_s, key}, {u"value"_s, value}});
 }
 
-Result<void> Journal::endStep(const StepId &step, StepState state, const QString &message)
+Result<void> Journal::endStep(
+    const StepId &step, StepState state, const QString &message, const QString &detail)
 {
-    return write({{u"event"_s, u"step-ends"_s},
+    QJsonObject line {{u"event"_s, u"step-ends"_s},
         {u"step"_s, step},
         {u"state"_s, nameOf(state)},
-        {u"message"_s, message}});
+        {u"message"_s, message}};
+    if (!detail.isEmpty()) {
+        line.insert(u"detail"_s, detail);
+    }
+    return write(line);
 }
 
 Result<void> Journal::endRun(const RunOutcome &outcome)

@@ -44,7 +44,8 @@ public:
     /// Remembers a fact of a step until the step has succeeded.
     [[nodiscard]] Result<void> recordFact(
         const StepId &step, const QString &key, const QString &value);
-    [[nodiscard]] Result<void> endStep(const StepId &step, StepState state, const QString &message);
+    [[nodiscard]] Result<void> endStep(
+        const StepId &step, StepState state, const QString &message, const QString &detail = {});
     /// A complete run is moved to the history and its facts are forgotten.
     [[nodiscard]] Result<void> endRun(const RunOutcome &outcome);
 

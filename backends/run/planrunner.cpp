@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/run/planrunner.h"
 
+#include "backends/run/patience.h"
 #include "backends/run/schedule.h"
+#include "model/validate/clearsecrets.h"
 
 #include <QCoreApplication>
 #include <QCoroTimer>
@@ -61,16 +63,26 @@ struct Run
 class Context : public StepNotes
 {
 public:
-    Context(std::shared_ptr<Run> run, const StepId &step)
-        : m_run(std::move(run))
-        , m_step(step)
+    Context(std::shared_ptr<Run> run, const Step &step)
+        : patience(step.deadline)
+        , m_run(std::move(run))
+        , m_step(step.id)
         , m_started(m_run->clock->now())
     { }
+
+    Patience patience;
 
     void report(const QString &condition) override
     {
         m_condition = condition;
-        tell(StepState::Running, condition);
+        tell(StepState::Running, explained());
+    }
+
+    void explain(const QList<Trouble> &troubles) override
+    {
+        if (const QStringList news = patience.hear(troubles); !news.isEmpty()) {
+            tell(StepState::Running, explained(), {}, news);
+        }
     }
 
     void relay(const QStringList &lines) override
@@ -107,6 +119,18 @@ public:
     [[nodiscard]] QString condition() const { return m_condition; }
 
 private:
+    /// The condition with the first trouble, whose ends say most; the log has all of them whole.
+    [[nodiscard]] QString explained() const
+    {
+        constexpr qsizetype kHead = 40;
+        constexpr qsizetype kTail = 110;
+        QString line = patience.lines().value(0);
+        if (line.size() > kHead + kTail) {
+            line = line.first(kHead) + u'…' + line.last(kTail);
+        }
+        return line.isEmpty() ? m_condition : m_condition + QStringLiteral("; ") + line;
+    }
+
     std::shared_ptr<Run> m_run;
     StepId m_step;
     system_clock::time_point m_started;
@@ -116,28 +140,33 @@ private:
 /// Stops a step that takes too long. True = it did; false = the watch was called off before.
 /// Sleeps a minute at a time: while the computer sleeps too, at most one of them passes.
 Async<bool> watchDeadline(
-    const Clock *clock, seconds deadline, std::stop_source step, std::stop_token calledOff)
+    const Clock *clock, Patience *patience, std::stop_source step, std::stop_token calledOff)
 {
-    for (seconds left = deadline; left > seconds(0); left -= minutes(1)) {
-        if (!co_await clock->sleepFor(std::min<seconds>(left, minutes(1)), calledOff)) {
+    while (patience->left() > seconds(0)) {
+        const auto nap = std::min<seconds>(patience->left(), minutes(1));
+        if (!co_await clock->sleepFor(nap, calledOff)) {
             co_return false;
         }
+        patience->spend(nap);
     }
     step.request_stop();
     co_return true;
 }
 
-Error tooLate(const Step &step, const QString &condition, const Error &error)
+Error tooLate(const Patience &patience, const QString &condition, const Error &error)
 {
-    const int limit = int(ceil<minutes>(step.deadline).count());
+    const int limit = int(ceil<minutes>(patience.spent()).count());
     QString message = QCoreApplication::translate("castello::PlanRunner",
         "given up after %n minute(s); look at the machine, then run again to go on from here",
         nullptr,
         limit);
-    return {ErrorCode::Timeout,
-        std::move(message),
-        condition.isEmpty() ? error.message : condition,
-        error.context};
+    QStringList state
+        = QStringList {condition.isEmpty() ? error.message : condition} + patience.lines();
+    if (const QStringList parts = patience.cameUp(); !parts.isEmpty()) {
+        state.append(QCoreApplication::translate("castello::PlanRunner", "came up meanwhile: %1")
+                .arg(parts.join(u", ")));
+    }
+    return {ErrorCode::Timeout, std::move(message), state.join(u'\n'), error.context};
 }
 
 /// Executes one step under its deadline and the run's stop.
@@ -146,12 +175,12 @@ Async<QString> executeInTime(std::shared_ptr<Run> run, Step step, Context *conte
     std::stop_source stopStep;
     std::stop_source callOff;
     const std::stop_callback passOn(run->stop, [&stopStep] { stopStep.request_stop(); });
-    auto watch = watchDeadline(run->clock, step.deadline, stopStep, callOff.get_token());
+    auto watch = watchDeadline(run->clock, &context->patience, stopStep, callOff.get_token());
     auto result = co_await run->executor->execute(step, context, stopStep.get_token());
     callOff.request_stop();
     const auto wasLate = co_await std::move(watch);
     if (!result && result.error().code == ErrorCode::Cancelled && wasLate.value_or(false)) {
-        co_return std::unexpected(tooLate(step, context->condition(), result.error()));
+        co_return std::unexpected(tooLate(context->patience, context->condition(), result.error()));
     }
     co_return result;
 }
@@ -167,7 +196,10 @@ Async<QString> executeJournaled(std::shared_ptr<Run> run, Step step, Context *co
         state = result.error().code == ErrorCode::Cancelled ? StepState::Cancelled
                                                             : StepState::Failed;
     }
-    auto ended = run->journal->endStep(step.id, state, result ? *result : result.error().message);
+    auto ended = run->journal->endStep(step.id,
+        state,
+        result ? *result : result.error().message,
+        result ? QString() : withoutClearSecrets(result.error().detail));
     if (result && !ended) {
         co_return std::unexpected(std::move(ended).error());
     }
@@ -176,7 +208,7 @@ Async<QString> executeJournaled(std::shared_ptr<Run> run, Step step, Context *co
 
 Async<void> runStep(std::shared_ptr<Run> run, Step step)
 {
-    Context context(run, step.id);
+    Context context(run, step);
     context.tell(StepState::Running, {});
     const auto result = co_await executeJournaled(run, step, &context);
     const bool wasCancelled

@@ -24,7 +24,7 @@ struct RunOptions
 using RunEventSink = std::function<void(const RunEvent &)>;
 
 /// Walks a plan to its end: the critical path first, in parallel as far as the steps' locks allow,
-/// each step within its deadline, journaled before and after.
+/// each step within its deadline (patience.h), journaled before and after.
 /// - After a failure nothing new is started (unless the run keeps going) and what runs is let
 /// finish; the outcome tells the failures apart from the steps that they blocked.
 /// - A deadline counts the time in which this computer was awake: a step does not fail because the

@@ -16,6 +16,7 @@ target_sources(castello_talos PRIVATE
     talosprobe.cpp
     talosresource.cpp
     talosstate.cpp
+    talostroubles.cpp
 )
 target_link_libraries(castello_talos
     PUBLIC castello_http

@@ -59,4 +59,22 @@ ConfigDifference readConfigDifference(const QString &details)
     return {false, changedKeys(difference)};
 }
 
+Async<AppliedConfig> withRestartAsAnswer(Async<AppliedConfig> asked)
+{
+    auto answer = co_await std::move(asked);
+    if (!answer && answer.error().detail.contains("can't be applied in immediate mode"_L1)) {
+        answer = AppliedConfig {
+            AppliedConfig::Mode::Reboot, {}, false, changedKeys(answer.error().detail)};
+    }
+    // Talos takes these at once, yet containerd reads logins, and machined the isolation, only at
+    // their start.
+    // Source: v1.13.9 CanApplyImmediate; v1.14.0-rc.1 sandboxd.Enabled.
+    for (const QStringView key : {u"username", u"password", u"workloadIsolation"}) {
+        if (answer && answer->changedSettings.contains(key)) {
+            answer->mode = AppliedConfig::Mode::Reboot;
+        }
+    }
+    co_return answer;
+}
+
 } // namespace castello

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/async/async.h"
+#include "backends/talos/talostypes.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -18,5 +21,9 @@ struct ConfigDifference
 /// Reads the details of a dry run: a few words, then a unified diff, or “No changes.” Anything else
 /// says nothing. Source: Talos v1.13 machined, ApplyConfiguration.
 [[nodiscard]] ConfigDifference readConfigDifference(const QString &details);
+
+/// Reads the refusal of a mode that may not restart the machine as the answer that it is; its diff,
+/// which may hold secrets, goes no further.
+[[nodiscard]] Async<AppliedConfig> withRestartAsAnswer(Async<AppliedConfig> asked);
 
 } // namespace castello

@@ -4,6 +4,7 @@
 
 #include "backends/async/async.h"
 #include "backends/talos/talostypes.h"
+#include "model/plan/trouble.h"
 
 #include <QUuid>
 
@@ -29,6 +30,8 @@ public:
 
     [[nodiscard]] virtual Async<TalosVersion> version(std::stop_token stop) const = 0;
     [[nodiscard]] virtual Async<TalosStage> stage(std::stop_token stop) const = 0;
+    /// Services and containers of static pods that do not run, with their last words.
+    [[nodiscard]] virtual Async<QList<Trouble>> troubles(std::stop_token stop) const = 0;
     /// Another one after each start. Source: the kernel's Documentation/admin-guide/sysctl/kernel.
     [[nodiscard]] virtual Async<QString> bootId(std::stop_token stop) const = 0;
     /// The SMBIOS UUID, in which the machine's identity stands.

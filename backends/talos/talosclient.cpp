@@ -8,6 +8,7 @@
 #include "backends/talos/grpccall.h"
 #include "backends/talos/kubeconfigarchive.h"
 #include "backends/talos/talosstate.h"
+#include "backends/talos/talostroubles.h"
 #include "machine.qpb.h"
 #include "machine_client.grpc.qpb.h"
 #include "model/base/text.h"
@@ -187,6 +188,11 @@ Async<TalosStage> TalosClient::stage(std::stop_token stop) const
     return inspectStage(m_connection, stop);
 }
 
+Async<QList<Trouble>> TalosClient::troubles(std::stop_token stop) const
+{
+    return askForTroubles(m_connection, stop);
+}
+
 Async<QString> TalosClient::bootId(std::stop_token stop) const
 {
     return readBootId(m_connection, stop);
@@ -239,14 +245,16 @@ Async<AppliedConfig> TalosClient::applyConfiguration(
     machine::ApplyConfigurationRequest request;
     request.setData(config.reveal().toByteArray());
     // 0, the default, is REBOOT, which a running machine of v1.14 refuses.
-    request.setMode(when == ApplyTime::NextStart ? Mode::STAGED : Mode::AUTO);
-    request.setDryRun(when == ApplyTime::Never);
-    return call(m_connection,
-        when == ApplyTime::Never ? Effect::Reads : Effect::Changes,
+    request.setMode(when == ApplyTime::NextStart ? Mode::STAGED
+            : when == ApplyTime::Never           ? Mode::TRY
+                                                 : Mode::AUTO);
+    request.setDryRun(isDryRun(when));
+    return withRestartAsAnswer(call(m_connection,
+        isDryRun(when) ? Effect::Reads : Effect::Changes,
         &Machine::ApplyConfiguration,
         request,
         toAppliedConfig,
-        stop);
+        stop));
 }
 
 Async<BootstrapOutcome> TalosClient::bootstrap(std::stop_token stop) const

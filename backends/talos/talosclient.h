@@ -26,6 +26,7 @@ public:
 
     [[nodiscard]] Async<TalosVersion> version(std::stop_token stop) const override;
     [[nodiscard]] Async<TalosStage> stage(std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<Trouble>> troubles(std::stop_token stop) const override;
     [[nodiscard]] Async<QString> bootId(std::stop_token stop) const override;
     [[nodiscard]] Async<QUuid> systemUuid(std::stop_token stop) const override;
     [[nodiscard]] Async<QList<TalosDisk>> disks(std::stop_token stop) const override;

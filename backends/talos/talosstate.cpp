@@ -150,4 +150,10 @@ Async<bool> inspectExtension(
         [&extension](const TalosResource &resource) { return isExtension(resource, extension); });
 }
 
+Async<QList<TalosResource>> inspectStaticPods(
+    TalosConnectionPointer connection, std::stop_token stop)
+{
+    return list(std::move(connection), kStaticPod, std::move(stop));
+}
+
 } // namespace castello

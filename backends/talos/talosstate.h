@@ -4,6 +4,7 @@
 
 #include "backends/async/async.h"
 #include "backends/talos/talosaccess.h"
+#include "backends/talos/talosresource.h"
 #include "backends/talos/talostypes.h"
 
 #include <QUuid>
@@ -32,5 +33,8 @@ using TalosConnectionPointer = std::shared_ptr<const TalosConnection>;
     TalosConnectionPointer connection, QString volume, std::stop_token stop);
 [[nodiscard]] Async<bool> inspectExtension(
     TalosConnectionPointer connection, QString extension, std::stop_token stop);
+
+[[nodiscard]] Async<QList<TalosResource>> inspectStaticPods(
+    TalosConnectionPointer connection, std::stop_token stop);
 
 } // namespace castello

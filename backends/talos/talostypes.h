@@ -73,10 +73,20 @@ struct EtcdMember
 
 /// When a machine shall take the config that it is sent.
 enum class ApplyTime {
-    Never, ///< it only says what it would make of it
+    /// It only says what it would make of it, and the rollback of somebody's `--mode=try` stays
+    /// due. Where a restart is
+    /// needed it names only what needs it. Source: Talos v1.9.6 to v1.14.0-rc.1 machined,
+    /// ApplyConfiguration.
+    Never,
+    Soon, ///< as Never, but names all that differs, and calls that rollback off as sending it will
     Now,
     NextStart, ///< of a machine that has one
 };
+
+[[nodiscard]] constexpr bool isDryRun(ApplyTime when)
+{
+    return when == ApplyTime::Never || when == ApplyTime::Soon;
+}
 
 /// What a machine makes of a config.
 struct AppliedConfig

@@ -14,6 +14,6 @@ target_sources(castello_model PRIVATE
     machine.cpp
     nearestkey.cpp
     providerkeys.cpp
-    talosrelease.cpp
+    sources.cpp
     valueforms.cpp
 )

@@ -4,6 +4,7 @@
 
 #include "model/base/units.h"
 #include "model/castle/lifetime.h"
+#include "model/castle/sources.h"
 #include "model/net/addressrange.h"
 #include "model/net/cidr.h"
 #include "model/providers/settings.h"
@@ -255,6 +256,7 @@ struct Castle
     QMap<QString, App> apps; ///< by name, which is their namespace too
     GitOps gitops;
     SecretsSettings secrets;
+    Sources sources;
     friend bool operator==(const Castle &, const Castle &) = default;
 
     [[nodiscard]] const Group *findGroup(QStringView key) const;

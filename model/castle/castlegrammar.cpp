@@ -273,6 +273,16 @@ inline constexpr auto kFields<SecretsSettings> = std::to_array<Field<SecretsSett
     optional<&SecretsSettings::cluster>(u"cluster"),
 });
 
+template <>
+inline constexpr auto kFields<Sources> = std::to_array<Field<Sources>>({
+    optional<&Sources::isOffline>(u"offline"),
+    optional<&Sources::imageFactory>(u"imageFactory"),
+    optional<&Sources::fluxReleases>(u"fluxReleases"),
+    optional<&Sources::charts>(u"charts", AsTexts()),
+    optional<&Sources::authorities>(u"authorities", AsTexts()),
+    optional<&Sources::credentials>(u"credentials", AsTexts()),
+});
+
 constexpr auto kMetadataFields = std::to_array<Field<Castle>>({
     required<&Castle::name>(u"name"),
     optional<&Castle::id>(u"id"),
@@ -304,6 +314,7 @@ inline constexpr auto kFields<Castle> = std::to_array<Field<Castle>>({
     optional<&Castle::apps>(u"apps"),
     optional<&Castle::gitops>(u"gitops"),
     optional<&Castle::secrets>(u"secrets"),
+    optional<&Castle::sources>(u"sources"),
 });
 
 std::span<const Field<Castle>> castleFields()

@@ -144,6 +144,17 @@ QList<ForeignAddress> foreignAddresses(const Castle &castle)
             {u"cluster"_s, u"registryMirrors"_s, registry},
             Text::tr("the mirror of %1").arg(registry));
     }
+    owners.add(hostIn(castle.sources.imageFactory),
+        {u"sources"_s, u"imageFactory"_s},
+        Text::tr("the Image Factory"));
+    owners.add(hostIn(castle.sources.fluxReleases),
+        {u"sources"_s, u"fluxReleases"_s},
+        Text::tr("the mirror of %1").arg(u"Flux"));
+    for (const auto &[chart, url] : castle.sources.charts.asKeyValueRange()) {
+        owners.add(hostIn(url),
+            {u"sources"_s, u"charts"_s, chart},
+            Text::tr("the mirror of %1").arg(chart));
+    }
     owners.add(hostIn(castle.cluster.diskEncryption),
         {u"cluster"_s, u"diskEncryption"_s},
         Text::tr("the server with the keys of the disks"));

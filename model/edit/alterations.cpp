@@ -7,6 +7,7 @@
 #include "model/castle/groupnetworks.h"
 #include "model/edit/freeplaces.h"
 #include "model/providers/providerkind.h"
+#include "model/versions/catalogue.h"
 
 #include <algorithm>
 
@@ -195,21 +196,21 @@ void addEndpoint(Castle &castle)
 void addLonghornVersion(Castle &castle)
 {
     if (castle.versions.longhorn.isEmpty()) {
-        castle.versions.longhorn = u"1.12.1"_s;
+        castle.versions.longhorn = catalogue(Product::Longhorn).usual;
     }
 }
 
 void addCiliumVersion(Castle &castle)
 {
     if (castle.versions.cilium.isEmpty()) {
-        castle.versions.cilium = u"1.20.1"_s;
+        castle.versions.cilium = catalogue(Product::Cilium).usual;
     }
 }
 
 void addFluxVersion(Castle &castle)
 {
     if (castle.versions.flux.isEmpty()) {
-        castle.versions.flux = u"v2.9.4"_s;
+        castle.versions.flux = catalogue(Product::Flux).usual;
     }
 }
 

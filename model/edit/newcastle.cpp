@@ -3,6 +3,7 @@
 #include "model/edit/newcastle.h"
 
 #include "model/edit/castlewriter.h"
+#include "model/versions/catalogue.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 
@@ -83,9 +84,9 @@ QStringList lineOf(const QStringList &path)
 Versions usualVersions()
 {
     Versions versions;
-    versions.talos = u"v1.13.9"_s;
-    versions.contract = u"v1.13"_s;
-    versions.kubernetes = u"v1.36.2"_s;
+    versions.talos = catalogue(Product::Talos).usual;
+    versions.contract = versions.talos.section(u'.', 0, 1);
+    versions.kubernetes = catalogue(Product::Kubernetes).usual;
     return versions;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/cilium.h"
 
+#include "model/base/shellword.h"
 #include "model/generate/flux/charts.h"
 #include "model/generate/flux/fluxobjects.h"
 #include "model/yaml/yamlemitter.h"
@@ -58,8 +59,13 @@ YamlValue installerRights()
 /// Again and again until it is there whole: a first install that broke off counts for nothing. What
 /// ever ran, or was upgraded, carries the network, whatever became of a later upgrade; and who
 /// cannot tell does nothing. Source: `helm history` of Helm 3, whose JSON has no blanks.
-QString installerScript(const QString &version)
+QString installerScript(const Castle &castle)
 {
+    const Chart chart = chartsOf(castle).value(u"cilium"_s);
+    QString from = (chart.isOci() ? QString() : u"cilium --repo "_s) + shellWord(chart.url);
+    if (!chart.authority.isEmpty()) {
+        from += u" --ca-file /chart/ca.crt"_s;
+    }
     return uR"(seen=$(helm history cilium --namespace kube-system --output json 2>&1)
 case $seen in
 *'"status":"deployed"'* | *'"status":"superseded"'*) exit 0 ;;
@@ -69,13 +75,17 @@ case $seen in
 *) echo "$seen"; exit 1 ;;
 esac
 helm install cilium %1 --version %2 --namespace kube-system --values /chart/values.yaml
-)"_s.arg(kCiliumChart.url, version);
+)"_s.arg(from, chart.version);
 }
 
-YamlValue installerFiles(std::initializer_list<std::pair<QString, YamlValue>> files)
+YamlValue installerFiles(const Castle &castle, YamlValue files)
 {
+    if (const QByteArray authority = chartsOf(castle).value(u"cilium"_s).authority;
+        !authority.isEmpty()) {
+        files.insert(u"ca.crt"_s, QString::fromLatin1(authority));
+    }
     YamlValue chart = kubernetesObject(u"v1"_s, u"ConfigMap"_s, kInstaller, kSpace);
-    chart.insert(u"data"_s, map(files));
+    chart.insert(u"data"_s, std::move(files));
     return chart;
 }
 
@@ -148,16 +158,17 @@ QList<YamlValue> ciliumInstaller(const Castle &castle)
 {
     return {kubernetesObject(u"v1"_s, u"ServiceAccount"_s, kInstaller, kSpace),
         installerRights(),
-        installerFiles({
-            {u"install.sh"_s, installerScript(castle.versions.cilium)},
-            {u"values.yaml"_s, QString::fromUtf8(emitYaml(ciliumValues(castle, 1)))},
-        }),
+        installerFiles(castle,
+            map({
+                {u"install.sh"_s, installerScript(castle)},
+                {u"values.yaml"_s, QString::fromUtf8(emitYaml(ciliumValues(castle, 1)))},
+            })),
         installerJob()};
 }
 
 YamlValue ciliumInstallerScript(const Castle &castle)
 {
-    return installerFiles({{u"install.sh"_s, installerScript(castle.versions.cilium)}});
+    return installerFiles(castle, map({{u"install.sh"_s, installerScript(castle)}}));
 }
 
 } // namespace castello

@@ -28,8 +28,10 @@ Castle withAddressedMachines(Castle castle)
 
 Files talosFiles(const GeneratorInput &input)
 {
-    return generateTalos(
-        withAddressedMachines(input.castle), input.secrets, input.talosAdmin, {input.extraSans});
+    return generateTalos(withAddressedMachines(input.castle),
+        input.secrets,
+        input.talosAdmin,
+        {input.extraSans, input.logins});
 }
 
 constexpr auto kGenerators = std::to_array<Generator>({

@@ -4,6 +4,7 @@
 
 #include "model/castle/castle.h"
 #include "model/generate/generatedfile.h"
+#include "model/generate/talos/talossettings.h"
 #include "model/secrets/secretsbundle.h"
 
 #include <span>
@@ -16,6 +17,7 @@ struct GeneratorInput
     SecretsBundle secrets; ///< placeholders in a preview
     CertificateAndKey talosAdmin; ///< the same
     QStringList extraSans {}; ///< as TalosOptions::extraSans
+    RegistryLogins logins {}; ///< placeholders in a preview
 };
 
 /// What fills one folder of `castello generate`, and of the preview.

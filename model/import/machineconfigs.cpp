@@ -125,10 +125,16 @@ void takeCluster(const ForeignConfig &config, const ForeignValue &main)
         main.leave(ImportText::tr("the castle brings no pod network; have Flux install yours"));
     }
     const YamlValue *proxy = config.main(u"cluster.proxy.disabled");
-    cluster.kubeProxy = cluster.kubeProxy && !(proxy && proxy->toBool());
+    const YamlValue *enabled
+        = config.find({u"cluster.proxy.enabled", u"KubeProxyConfig", u"enabled"});
+    cluster.kubeProxy
+        = cluster.kubeProxy && !(proxy && proxy->toBool()) && (!enabled || enabled->toBool());
+    const YamlValue *taints = config.find(kTaints);
+    const bool isUntainted = config.has(u"KubeNodeConfig") && config.has(u"KubeAPIServerConfig")
+        && !(taints && taints->find(u"node-role.kubernetes.io/control-plane"));
     const YamlValue *workloads = config.main(u"cluster.allowSchedulingOnControlPlanes");
     cluster.workloadsOnControlPlanes
-        = cluster.workloadsOnControlPlanes || (workloads && workloads->toBool());
+        = cluster.workloadsOnControlPlanes || (workloads && workloads->toBool()) || isUntainted;
 }
 
 /// Which extensions an image has is written in its schematic only, of which the id is known.
@@ -156,44 +162,6 @@ void takeInstaller(const ForeignConfig &config, const ForeignValue &main)
 }
 
 // --- One machine --------------------------------------------------------------------------------
-
-/// `LinkConfig` in the words of the main document: its addresses are mappings there.
-YamlValue deviceOf(const YamlValue &document)
-{
-    YamlValue device = document;
-    YamlValue addresses = YamlValue::sequence();
-    const YamlValue *written = document.find(u"addresses");
-    for (const YamlValue &entry : written ? written->items() : QList<YamlValue>()) {
-        if (const YamlValue *address = entry.find(u"address")) {
-            addresses.append(*address);
-        }
-    }
-    device.insert(u"addresses"_s, std::move(addresses));
-    return device;
-}
-
-void takeLinks(const ForeignConfig &config, const ForeignValue &main, FoundMachine &machine)
-{
-    const YamlValue *inMain = config.main(u"machine.network.interfaces");
-    QList<YamlValue> devices = inMain ? inMain->items() : QList<YamlValue>();
-    for (const YamlValue &document : config.documents()) {
-        const QString kind = textAt(document, u"kind");
-        const auto vip = IpAddress::parse(textAt(document, u"name"));
-        if (kind == u"Layer2VIPConfig" && vip) {
-            main.found().vip = *vip;
-        } else if (kind == u"LinkConfig") {
-            devices.append(deviceOf(document));
-        }
-    }
-    std::vector<ForeignValue> values;
-    for (qsizetype i = 0; i < devices.size(); ++i) {
-        values.emplace_back(devices.at(i),
-            main.fileName(),
-            main.found(),
-            u"machine.network.interfaces.%1"_s.arg(i));
-    }
-    takeInterfaces(values, machine);
-}
 
 void takeServers(const ForeignConfig &config, Castle &castle)
 {
@@ -271,7 +239,7 @@ void readMachineConfig(
     read.role
         = type && type->text() == u"controlplane" ? MachineRole::ControlPlane : MachineRole::Worker;
     read.name = config.text(kHostname);
-    takeLinks(config, main, read);
+    takeLinks(documents, main, read);
     read.labels = ownTexts(config.find(kLabels) ? *config.find(kLabels) : YamlValue());
     read.taints = ownTexts(config.find(kTaints) ? *config.find(kTaints) : YamlValue());
     read.patches

@@ -20,8 +20,10 @@ namespace {
 bool isWhereSecretsAre(const QString &path)
 {
     static const QStringList places {u"cluster.extraManifestHeaders"_s,
+        u"headers"_s,
         u"cluster.inlineManifests"_s,
         u"machine.files"_s,
+        u"machine.kubelet.credentialProviderConfig"_s,
         u"machine.pods"_s,
         u"machine.registries.config"_s};
     return places.contains(path);
@@ -30,7 +32,11 @@ bool isWhereSecretsAre(const QString &path)
 bool isSecretKind(const QString &kind)
 {
     static const QStringList kinds {u"ExtensionServiceConfig"_s,
+        u"CRICustomizationConfig"_s,
+        u"EtcFileConfig"_s,
+        u"KubeCredentialProviderConfig"_s,
         u"KubeInlineManifestConfig"_s,
+        u"KubeStaticPodConfig"_s,
         u"RegistryAuthConfig"_s,
         u"RegistryTLSConfig"_s,
         u"SideroLinkConfig"_s,
@@ -50,8 +56,10 @@ bool isSecretKey(const QString &key, const YamlValue &around, const QString &pat
         u"authkey"_s,
         u"apikey"_s,
         u"accesskey"_s,
+        u"secretkey"_s,
         u"privatekey"_s};
-    const QString plain = key.toLower().remove(separators);
+    const QString plain
+        = (key == u"value" ? textAt(around, u"name") : key).toLower().remove(separators);
     const bool isKeyOfPair = plain == u"key"
         && (around.find(u"crt") || around.find(u"cert") || path.endsWith("serviceAccount"_L1));
     return isKeyOfPair || std::ranges::any_of(endings, [&plain](const QString &ending) {

@@ -83,6 +83,10 @@ constexpr std::array kHardwareKinds {
     QStringView(u"VLANConfig"),
 };
 
+/// They name a card; Talos says nothing where there is none of that name.
+constexpr auto kKindsOfCards = std::to_array<QStringView>(
+    {u"DHCPv4Config", u"DHCPv6Config", u"Layer2VIPConfig", u"LinkAliasConfig", u"LinkConfig"});
+
 YamlValue without(const YamlValue &document, QStringView path)
 {
     return withoutYamlValue(document, path.toString().split(u'.')).value_or(document);
@@ -228,7 +232,8 @@ QList<TalosPatch> withoutOldHardware(const QList<YamlValue> &documents, const Fo
     QList<TalosPatch> patches;
     for (const YamlValue &document : documents) {
         const QString kind = textAt(document, u"kind");
-        if (std::ranges::contains(kHardwareKinds, QStringView(kind)) || kind == u"LinkConfig") {
+        if (std::ranges::contains(kHardwareKinds, QStringView(kind))
+            || std::ranges::contains(kKindsOfCards, QStringView(kind))) {
             leaveHardware(document, kind + u' ' + textAt(document, u"name"), file);
             continue;
         }

@@ -23,6 +23,7 @@ struct MachineSettings
 {
     FoundMachine machine;
     std::vector<ForeignValue> interfaces; ///< looked at once the machine's address is known
+    QList<YamlValue> links; ///< the same, as documents of its patches
     const QList<ForeignFile> *files = nullptr;
 };
 
@@ -75,6 +76,11 @@ void takeNames(const ForeignValue &value, MachineSettings &target)
 void takePatches(const ForeignValue &value, MachineSettings &target)
 {
     for (const TalosPatch &patch : takePatchList(value, *target.files)) {
+        std::ranges::copy_if(
+            patch.documents, std::back_inserter(target.links), [](const YamlValue &document) {
+                return textAt(document, u"kind") == u"LinkConfig"
+                    || textAt(document, u"kind") == u"Layer2VIPConfig";
+            });
         target.machine.patches += withoutOldHardware(patch.documents, value);
     }
 }
@@ -252,6 +258,11 @@ void takeMachine(const ForeignValue &value, const ClusterTarget &target)
     takeAll<MachineSettings>(value, kMachineTakers, settings);
     takeInterfaces(settings.interfaces, settings.machine);
     FoundMachine &own = settings.machine;
+    takeLinks(target.all.links
+            + (own.role == MachineRole::ControlPlane ? target.controlPlanes : target.workers).links
+            + settings.links,
+        value,
+        own);
     FoundMachine &machine = value.found().machineAt(own.address, own.name);
     const MachineSettings &ofRole
         = own.role == MachineRole::ControlPlane ? target.controlPlanes : target.workers;

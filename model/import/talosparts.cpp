@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/import/talosparts.h"
 
-#include "model/castle/talosrelease.h"
 #include "model/edit/freeplaces.h"
+#include "model/versions/talosrelease.h"
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
@@ -358,6 +358,46 @@ QList<TalosPatch> takePatchList(const ForeignValue &list, const QList<ForeignFil
         }
     }
     return patches;
+}
+
+/// `LinkConfig` in the words of the main document: its addresses are mappings there.
+static YamlValue deviceOf(const YamlValue &document)
+{
+    YamlValue device = document;
+    YamlValue addresses = YamlValue::sequence();
+    const YamlValue *written = document.find(u"addresses");
+    for (const YamlValue &entry : written ? written->items() : QList<YamlValue>()) {
+        if (const YamlValue *address = entry.find(u"address")) {
+            addresses.append(*address);
+        }
+    }
+    device.insert(u"addresses"_s, std::move(addresses));
+    return device;
+}
+
+void takeLinks(const QList<YamlValue> &documents, const ForeignValue &main, FoundMachine &machine)
+{
+    QList<YamlValue> devices;
+    for (const YamlValue &document : documents) {
+        if (const YamlValue *inMain = below(document, u"machine.network.interfaces")) {
+            devices += inMain->items();
+        }
+        const QString kind = textAt(document, u"kind");
+        const auto vip = IpAddress::parse(textAt(document, u"name"));
+        if (kind == u"Layer2VIPConfig" && vip) {
+            main.found().vip = *vip;
+        } else if (kind == u"LinkConfig") {
+            devices.append(deviceOf(document));
+        }
+    }
+    std::vector<ForeignValue> values;
+    for (qsizetype i = 0; i < devices.size(); ++i) {
+        values.emplace_back(devices.at(i),
+            main.fileName(),
+            main.found(),
+            u"machine.network.interfaces.%1"_s.arg(i));
+    }
+    takeInterfaces(values, machine);
 }
 
 } // namespace castello

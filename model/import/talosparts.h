@@ -19,6 +19,9 @@ namespace castello {
 /// Devices as in `machine.network.interfaces`. A castle has the one by which the machine is
 /// reached: that of its address, of the default route or the VIP.
 void takeInterfaces(const std::vector<ForeignValue> &devices, FoundMachine &machine);
+/// The same of the documents of a config, and their virtual address.
+void takeLinks(const QList<YamlValue> &documents, const ForeignValue &main, FoundMachine &machine);
+
 /// Labels or taints without Talos's own.
 [[nodiscard]] QMap<QString, QString> ownTexts(const YamlValue &mapping);
 /// `https://HOST:6443`.

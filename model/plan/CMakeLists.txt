@@ -24,5 +24,6 @@ target_sources(castello_model PRIVATE
     runevent.cpp
     stepchain.cpp
     stepkinds.cpp
+    trouble.cpp
     versionchecks.cpp
 )

@@ -31,8 +31,43 @@ const QList<FailureSignature> &signatures()
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The machine cannot set its clock, and without the time it joins nobody."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Let it reach a time server (UDP 123), or name one of yours under “ntp” of its "
+                "Let it reach a time server (UDP 123; since Talos v1.14 also TCP 4460), or name "
+                "one of yours under “ntp” of its "
                 "network.")},
+        // What the layer below says: trouble.h.
+        {{},
+            R"(\nVM \[(stopped|gone)\])",
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "The VM does not run."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Somebody switched it off, or its host ran out of memory; deploy again to start "
+                "it.")},
+        {{},
+            R"(\n\S+ \[(ErrImagePull|ImagePullBackOff|\w+\]: .*failed to pull))",
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "An image cannot be pulled."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Let the machine reach the registry that is named, or check its mirror "
+                "(cluster.registryMirrors) with authority and login (sources).")},
+        {{},
+            R"(\n\S+ \[(CrashLoopBackOff|\w*Error|OOMKilled|Failed|\w+\]: Error running))",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "A service or container fails on the machine."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Its own last words are shown; look first at the castle's patches, sysctls and "
+                "memory.")},
+        {{},
+            R"(\n(\S+ \[ContainerCreating|kubelet \[Preparing))",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Images are still being pulled, or containers made."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Run again to wait on; a mirror nearby (cluster.registryMirrors) makes it "
+                "quicker.")},
+        {{StepKind::AwaitKubernetes, StepKind::FetchKubeconfig},
+            R"(\n\S+ \[\w+\])",
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "No control plane is up yet."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "What each part waits for is shown; “talosctl logs” and “talosctl dmesg” say "
+                "more.")},
+
         {{},
             R"(\[Talos: ([^\]]*, )?services: [^\]]*\bext-)",
             QT_TRANSLATE_NOOP(
@@ -52,11 +87,10 @@ const QList<FailureSignature> &signatures()
         {{StepKind::AwaitReady, StepKind::AwaitKubernetes, StepKind::FetchKubeconfig},
             R"(\[Talos: ([^\]]*, )?(services|staticPods)\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Kubernetes does not start on the machine: its images cannot be fetched."),
+                "Kubernetes does not start on the machine; often its images cannot be fetched."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a "
-                "mirror by "
-                "a patch.")},
+                "mirror (cluster.registryMirrors).")},
         {{StepKind::AwaitReady},
             R"(\[Talos: ([^\]]*, )?nodeReady\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",

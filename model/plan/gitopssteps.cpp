@@ -194,7 +194,7 @@ void addGitOps(PlanDraft &draft)
 void addKeeping(PlanDraft &draft)
 {
     const StepId secrets = stepId(StepKind::EnsureSecrets, draft.castle.name);
-    const bool keeps = draft.castle.gitops.infrastructure && !draft.plan.steps.isEmpty();
+    const bool keeps = draft.castle.gitops.infrastructure && draft.plan.hasChanges();
     if ((keeps || !draft.world.areSecretsShared) && !draft.has(secrets)) {
         draft.add(makeStep(StepKind::EnsureSecrets, draft.castle.name), {});
     }

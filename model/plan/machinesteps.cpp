@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/machinesteps.h"
 
+#include "model/base/text.h"
 #include "model/plan/changesteps.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
@@ -25,6 +26,15 @@ bool needsConfig(const PlanDraft &draft, const Machine &machine)
     const bool isWaitingForOne = vm->isRunning
         && draft.world.machines.value(machine.id).stage == ObservedMachine::Stage::Maintenance;
     return isWaitingForOne || !isConfigured(draft, *vm);
+}
+
+/// Not Ready at this moment: a state, not a change.
+bool isOnlyAwaited(const PlanDraft &draft, const Machine &machine)
+{
+    return draft.world.machines.value(machine.id).isSettling && draft.touches(machine.id)
+        && std::ranges::all_of(draft.plan.steps, [&machine](const Step &step) {
+               return step.machine != machine.id || step.kind == StepKind::AwaitReady;
+           });
 }
 
 } // namespace
@@ -55,6 +65,12 @@ void addMachineSteps(PlanDraft &draft, const Machine &machine)
     const ProviderPlanner &planner = draft.plannerOf(host);
     StepChain chain(draft, machine);
     if (isUp(draft, machine.id)) {
+        if (draft.world.machines.value(machine.id).isInstalling) {
+            if (isChangedInTurn(draft, machine)) {
+                return; // the ISO stays until the next deploy
+            }
+            chain.then(StepKind::AwaitTalos);
+        }
         planner.addFinish(draft, chain, machine);
         return;
     }
@@ -93,7 +109,7 @@ void addMachineSteps(PlanDraft &draft, const Machine &machine)
 MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
 {
     MachineChange change {machine.name, machine.id, Action::NoOp, {}, {}, {}};
-    if (!draft.touches(machine.id)) {
+    if (!draft.touches(machine.id) || isOnlyAwaited(draft, machine)) {
         return change;
     }
     const ObservedVm *vm = draft.lastingVm(machine.id);
@@ -134,6 +150,26 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         change.attributes.append({u"ready"_s, u"false"_s, u"true"_s});
     }
     return change;
+}
+
+void addReadinessNotes(PlanDraft &draft)
+{
+    QStringList names;
+    for (const Machine &machine : std::as_const(draft.wanted)) {
+        if (isOnlyAwaited(draft, machine)) {
+            names.append(machine.name);
+        }
+    }
+    if (!names.isEmpty()) {
+        draft.plan.notes.append(Text::tr(
+            "not Ready at this moment: %1. If that lasts, a deploy says what Talos knows of it")
+                .arg(names.join(u", ")));
+    }
+    if (draft.castle.cluster.cni == Cni::None && !draft.world.isBootstrapped) {
+        draft.plan.notes.append(
+            Text::tr("with “cni: none” the deploy stops where the pod network is due, unless a "
+                     "patch brings one; with “cni: cilium” Castello installs it"));
+    }
 }
 
 } // namespace castello

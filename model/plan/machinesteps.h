@@ -21,4 +21,7 @@ void addMachineSteps(PlanDraft &draft, const Machine &machine);
 /// Whether the machine's own API answers now.
 [[nodiscard]] bool isUp(const PlanDraft &draft, const MachineId &machine);
 
+/// Machines that are not Ready, or will not be by themselves.
+void addReadinessNotes(PlanDraft &draft);
+
 } // namespace castello

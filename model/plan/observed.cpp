@@ -183,4 +183,10 @@ void ObservedVm::describe(const QString &text)
     claim = readOwnershipClaim(text);
 }
 
+QStringList machineTags(const QUuid &castle, MachineRole role)
+{
+    return {
+        ownershipTag(castle), role == MachineRole::ControlPlane ? u"controlplane"_s : u"worker"_s};
+}
+
 } // namespace castello

@@ -56,6 +56,8 @@ struct OwnershipClaim
 [[nodiscard]] QString unknownConfigDigest();
 /// The tag behind which our VMs stand: `castello-` and the first 8 digits of the castle's id.
 [[nodiscard]] QString ownershipTag(const QUuid &castle);
+/// That, and the role.
+[[nodiscard]] QStringList machineTags(const QUuid &castle, MachineRole role);
 /// One line of JSON; the inverse of readOwnershipClaim.
 [[nodiscard]] QString writeOwnershipClaim(const OwnershipClaim &claim);
 /// The description with the claim as its last line, in place of an older claim; a person's own text
@@ -149,6 +151,8 @@ struct ObservedMachine
     /// Of a control plane while nobody lists members: whether its disk has data of an etcd; nothing
     /// = not known.
     std::optional<bool> hasEtcdData {};
+    bool isSettling = false; ///< Ready for Kubernetes, while Talos starts something again
+    bool isInstalling = false; ///< answers, and may still need its ISO
     friend bool operator==(const ObservedMachine &, const ObservedMachine &) = default;
 };
 
@@ -197,6 +201,7 @@ struct ObservedGitOps
     bool isInstalled = false; ///< the controllers of the castle's version of Flux run
     bool isConnected = false; ///< Flux reads the castle's repository
     QList<ObservedKustomization> kustomizations;
+    QMap<QString, QString> chartVersions {}; ///< as Helm deployed them; asked unless pushed
     friend bool operator==(const ObservedGitOps &, const ObservedGitOps &) = default;
 };
 

@@ -109,9 +109,19 @@ QString title(const Step &step)
     return text().arg(step.subject);
 }
 
+bool Plan::hasChanges() const
+{
+    return summary() != PlanSummary() || std::ranges::any_of(steps, [](const Step &step) {
+        return step.kind != StepKind::AwaitReady;
+    });
+}
+
 QString summaryText(const Plan &plan)
 {
     const PlanSummary sum = plan.summary();
+    if (!plan.isEmpty() && !plan.hasChanges()) {
+        return Text::tr("No changes; a deploy would only wait for machines to be Ready.");
+    }
     if (plan.isEmpty()) {
         return QCoreApplication::translate(
             "castello::Planner", "No changes: the world is as the castle says.");

@@ -91,6 +91,8 @@ struct Plan
     [[nodiscard]] PlanSummary summary() const;
     /// True when running the plan would do nothing.
     [[nodiscard]] bool isEmpty() const { return steps.isEmpty(); }
+    /// False also when it would only wait for machines that get Ready again by themselves.
+    [[nodiscard]] bool hasChanges() const;
     [[nodiscard]] const Step *findStep(const StepId &id) const;
 };
 

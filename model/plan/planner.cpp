@@ -93,6 +93,7 @@ Result<void> prepare(PlanDraft &draft)
              requireControlPlane,
              requireUniqueNames,
              requireReachableVersions,
+             requireStepwiseCharts,
              requireSamePodNetwork,
              requireSameEncryption,
              requireKeptVolumes}) {
@@ -168,6 +169,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addMachineNotes(draft);
     addEncryptionNote(draft);
     addVersionNotes(draft);
+    addReadinessNotes(draft);
     addLossNotes(draft);
     addGitOpsNotes(draft);
     draft.sortSteps();

@@ -50,6 +50,12 @@ public:
     {
         return true;
     }
+    /// The machine with the sizes of those data disks that are larger than it asks for: Talos finds
+    /// disks by size.
+    [[nodiscard]] virtual Machine withLivingDisks(Machine machine, const ObservedVm &) const
+    {
+        return machine;
+    }
     /// What a person should know besides the steps.
     virtual void addNotes(PlanDraft &, const QString & /*provider*/) const { }
     /// Takes away what addPreparation made for this castle alone, once its machines are gone.

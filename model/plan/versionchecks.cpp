@@ -3,9 +3,10 @@
 #include "model/plan/versionchecks.h"
 
 #include "model/base/text.h"
+#include "model/generate/flux/charts.h"
 #include "model/generate/talos/schematic.h"
-
-#include <QVersionNumber>
+#include "model/generate/talos/taloscontract.h"
+#include "model/versions/catalogue.h"
 
 #include <algorithm>
 
@@ -14,12 +15,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Both as `v1.36.2`.
-bool isOlder(const QString &version, const QString &other)
-{
-    return QVersionNumber::fromString(version.mid(1)) < QVersionNumber::fromString(other.mid(1));
-}
 
 /// Configs of another contract have everything in other places, and tell nothing. The name of the
 /// cluster never changes for another reason.
@@ -38,12 +33,57 @@ bool changesPodNetwork(const Castle &castle, const QStringList &settings)
     return !isOtherForm(settings) && (settings.contains("cni"_L1) || losesFlannel || movesPods);
 }
 
+QStringList talosPath(const PlanDraft &draft, const Machine &machine)
+{
+    return catalogue(Product::Talos)
+        .path(draft.world.machines.value(machine.id).talosVersion, draft.castle.versions.talos);
+}
+
+/// What to know before upgradeCommand() is run: the releases after it, and known faults on the way.
+QStringList upgradeRemarks(const PlanDraft &draft, const Machine &machine)
+{
+    const ProductVersions &talos = catalogue(Product::Talos);
+    const QStringList path = talosPath(draft, machine);
+    QStringList remarks;
+    if (path.size() > 1) {
+        remarks.append(
+            Text::tr("Talos goes one minor version at a time: %1").arg(path.join(u" → ")));
+    }
+    const ObservedMachine seen = draft.world.machines.value(machine.id);
+    const bool isEncrypted
+        = seen.hasEncryptedDisk.value_or(!draft.castle.cluster.diskEncryption.isEmpty());
+    for (const QString &release : path) {
+        for (const Advisory &advisory : talos.advisoriesOf(release, {u"encryptedUpgrade"_s})) {
+            if (isEncrypted && isOlderVersion(seen.talosVersion, advisory.from)) {
+                remarks.append(talos.describe(release, advisory));
+            }
+        }
+    }
+    return remarks;
+}
+
+void addGrowthNotes(PlanDraft &draft, const Machine &machine)
+{
+    const ProductVersions &talos = catalogue(Product::Talos);
+    const QString version = draft.world.machines.value(machine.id).talosVersion;
+    for (const Advisory &advisory : talos.advisoriesOf(version, {u"diskGrowth"_s})) {
+        const QString note = talos.describe(version, advisory) + u". "_s
+            + Text::tr("Take %1 or later.").arg(talos.cureOf(advisory));
+        if (!draft.plan.notes.contains(note)) {
+            draft.plan.notes.append(note);
+        }
+    }
+}
+
+/// To the next release on the way.
 QString upgradeCommand(const PlanDraft &draft, const Machine &machine)
 {
+    Castle next = draft.castle;
+    next.versions.talos = talosPath(draft, machine).first();
     const IpAddress address
         = draft.world.machines.value(machine.id).address.value_or(machine.address());
-    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(address.toString(),
-        installerImage(draft.castle, kindAt(draft.castle, machine.host).platform));
+    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(
+        address.toString(), installerImage(next, kindAt(draft.castle, machine.host).platform));
 }
 
 } // namespace
@@ -51,9 +91,21 @@ QString upgradeCommand(const PlanDraft &draft, const Machine &machine)
 Result<void> requireReachableVersions(const PlanDraft &draft)
 {
     const QString &wanted = draft.castle.versions.kubernetes;
+    const auto contract = TalosContract::find(draft.castle.versions.contract);
     for (const Machine &machine : draft.wanted) {
         const ObservedMachine seen = draft.world.machines.value(machine.id);
-        if (isOlder(wanted, seen.kubernetesVersion)) {
+        if (contract && minorVersion(seen.talosVersion)
+            && !contract->isUnderstoodBy(seen.talosVersion)) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 runs Talos %2, which cannot read configs of contract %3; write the "
+                         "old versions.contract again, or first upgrade every machine: “%4”")
+                    .arg(machine.name,
+                        seen.talosVersion,
+                        contract->name(),
+                        upgradeCommand(draft, machine)),
+                upgradeRemarks(draft, machine).join(u"; "));
+        }
+        if (isOlderVersion(wanted, seen.kubernetesVersion)) {
             return failure(ErrorCode::Conflict,
                 Text::tr("%1 runs Kubernetes %2, and the castle names the older %3, to which a "
                          "cluster cannot go back; write %2 as versions.kubernetes")
@@ -65,7 +117,13 @@ Result<void> requireReachableVersions(const PlanDraft &draft)
                     "%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets "
                     "another version by “talosctl upgrade-k8s --to %4”, one minor version at "
                     "a time; do that, then deploy, or write the old version again")
-                    .arg(machine.name, seen.kubernetesVersion, wanted, wanted.mid(1)));
+                    .arg(machine.name,
+                        seen.kubernetesVersion,
+                        wanted,
+                        catalogue(Product::Kubernetes)
+                            .path(seen.kubernetesVersion, wanted)
+                            .first()
+                            .mid(1)));
         }
         if (!seen.missingExtensions.isEmpty()) {
             return failure(ErrorCode::Conflict,
@@ -74,6 +132,27 @@ Result<void> requireReachableVersions(const PlanDraft &draft)
                     .arg(seen.missingExtensions.join(", "_L1),
                         machine.name,
                         upgradeCommand(draft, machine)));
+        }
+    }
+    return {};
+}
+
+Result<void> requireStepwiseCharts(const PlanDraft &draft)
+{
+    if (!draft.world.gitOps || draft.world.gitOps->isPushed) {
+        return {};
+    }
+    const QMap<QString, Chart> charts = chartsOf(draft.castle);
+    for (const Product which : {Product::Longhorn, Product::Cilium}) {
+        const ProductVersions &product = catalogue(which);
+        const Chart wanted = charts.value(product.key);
+        const QString living = draft.world.gitOps->chartVersions.value(product.key);
+        const QStringList path = product.path(living, wanted.version);
+        if (wanted.isUsed && path.size() > 1 && isOlderVersion(living, wanted.version)) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 %2 runs, and it is upgraded one minor version at a time: %3. Write "
+                         "each, or its newest patch release, as versions.%4 and deploy")
+                    .arg(product.title, living, path.join(u" → "), product.key));
         }
     }
     return {};
@@ -151,6 +230,9 @@ void addVersionNotes(PlanDraft &draft)
             others.append(u"%1 (%2)"_s.arg(machine.name, version));
             first = first == nullptr ? &machine : first;
         }
+        if (!machine.dataDisks.isEmpty() && draft.has(stepId(StepKind::ResizeDisk, machine.name))) {
+            addGrowthNotes(draft, machine);
+        }
     }
     if (first != nullptr) {
         draft.plan.notes.append(
@@ -159,6 +241,7 @@ void addVersionNotes(PlanDraft &draft)
                 .arg(draft.castle.versions.talos,
                     others.join(", "_L1),
                     upgradeCommand(draft, *first)));
+        draft.plan.notes += upgradeRemarks(draft, *first);
     }
 }
 

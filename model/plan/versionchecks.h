@@ -9,9 +9,12 @@
 
 namespace castello {
 
-/// Errors: Conflict, with the command that does it, when the castle wants another Kubernetes, or a
-/// system extension that a machine's Talos lacks.
+/// Errors: Conflict, with the command that does it, when the castle wants another Kubernetes, a
+/// contract that a machine cannot read, or a system extension that a machine's Talos lacks.
 [[nodiscard]] Result<void> requireReachableVersions(const PlanDraft &draft);
+
+/// Errors: Conflict when Longhorn or Cilium would skip a minor version, which neither supports.
+[[nodiscard]] Result<void> requireStepwiseCharts(const PlanDraft &draft);
 
 /// Errors: Conflict when the castle wants another pod network than the cluster began with: every
 /// pod would lose its address, and both networks would be there.

@@ -100,7 +100,10 @@ Preview previewOf(const Castle &castle, const QByteArray &castleText, const QStr
     preview.castleFile
         = kInfrastructureFolder + (fileName.isEmpty() ? castle.name + ".castle.yaml"_L1 : fileName);
     preview.files.append({preview.castleFile, castleText, Sensitivity::Public});
-    const GeneratorInput input {castle, placeholderSecrets(), placeholderAdmin()};
+    GeneratorInput input {castle, placeholderSecrets(), placeholderAdmin()};
+    for (const QString &server : castle.sources.credentials.keys()) {
+        input.logins.insert(server, Secret("<from the key store>:<redacted: registry password>"));
+    }
     for (const Generator &generator : generators()) {
         add(preview, generator.folder, generator.generate(input));
     }

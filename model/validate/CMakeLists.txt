@@ -10,8 +10,10 @@ target_sources(castello_model PRIVATE
     kubernetesrules.cpp
     machinerules.cpp
     obstacles.cpp
+    patchrules.cpp
     quickfixes.cpp
     rulecatalogue.cpp
+    sourcerules.cpp
     validate.cpp
     versionrules.cpp
 )

@@ -73,6 +73,25 @@ void checkSubnets(const Castle &castle, Findings &findings)
         subnets.append({castle.cluster.podSubnetIpv6, {u"cluster"_s, u"podSubnetIpv6"_s}});
         subnets.append({castle.cluster.serviceSubnetIpv6, {u"cluster"_s, u"serviceSubnetIpv6"_s}});
     }
+    // Those of pods and services may stand nowhere in the file.
+    const auto adviceOn = [&subnets](const Subnet &wrong) {
+        if (wrong.path.first() != u"cluster"
+            || wrong.cidr.network().family() != IpAddress::Family::Ipv4) {
+            return QString();
+        }
+        for (const QStringView text :
+            {u"10.96.0.0/16", u"10.245.0.0/16", u"172.29.0.0/16", u"172.30.0.0/16"}) {
+            const Cidr free = *Cidr::parse(text);
+            if (std::ranges::none_of(subnets, [&](const Subnet &it) {
+                    return it.path != wrong.path && it.cidr.overlaps(free);
+                })) {
+                return Text::tr(
+                    "This is %1, written or by default, and it reaches to %2. %3 is free.")
+                    .arg(wrong.path.join(u'.'), wrong.cidr.lastAddress().toString(), text);
+            }
+        }
+        return QString();
+    };
     for (qsizetype i = 0; i < subnets.size(); ++i) {
         for (const Subnet &other : subnets.first(i)) {
             if (subnets.at(i).cidr.overlaps(other.cidr)) {
@@ -81,7 +100,8 @@ void checkSubnets(const Castle &castle, Findings &findings)
                     Text::tr("%1 overlaps %2 of “%3”; take another network")
                         .arg(subnets.at(i).cidr.toString(),
                             other.cidr.toString(),
-                            other.path.join(u'.')));
+                            other.path.join(u'.')),
+                    adviceOn(subnets.at(i)));
             }
         }
     }

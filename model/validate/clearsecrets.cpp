@@ -25,7 +25,7 @@ const std::array<Pattern, 6> &patterns()
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a private key"),
             QRegularExpression(QStringLiteral("-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an age identity"),
-            QRegularExpression(QStringLiteral("AGE-SECRET-KEY-1"), CaseInsensitiveOption)},
+            QRegularExpression(QStringLiteral("AGE-SECRET-KEY-(PQ-)?1"), CaseInsensitiveOption)},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a Proxmox API token"),
             QRegularExpression(QStringLiteral(
                 R"(![\w.-]{1,64}=[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})"))},
@@ -73,6 +73,24 @@ QList<Diagnostic> findClearSecrets(QByteArrayView text)
         }
     }
     return findings;
+}
+
+QString withoutClearSecrets(QString text)
+{
+    static const QString mark = QStringLiteral("<redacted>");
+    static const QRegularExpression key(QStringLiteral(
+        R"((?s)-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY.*?(?:-----END [A-Z0-9 ]{0,60}-----|\z))"));
+    // PEM as base64, JSON web tokens, join tokens, and what logs write behind a name.
+    static const QRegularExpression value(QStringLiteral(
+        R"(LS0tLS1CRUdJT[\w+/=]+|\beyJ[\w-]{8,}\.[\w.-]+|\b[a-z0-9]{6}\.[a-z0-9]{16}\b|(?i:(?:token|secret|password|key)(?:=|":)|authorization: \w+ |bearer )\K[^\s,]+)"));
+    QStringList lines = text.replace(key, mark).replace(value, mark).split(u'\n');
+    for (const Diagnostic &finding : findClearSecrets(text.toUtf8())) {
+        QString &line = lines[finding.position.line - 1];
+        const auto isClean = [&line] { return findClearSecrets(line.toUtf8()).isEmpty(); };
+        line.truncate(finding.position.column - 1);
+        line = isClean() ? line + mark : mark;
+    }
+    return lines.join(u'\n');
 }
 
 } // namespace castello

@@ -13,4 +13,8 @@ namespace castello {
 /// One finding a place, rule `secret-in-clear`; the secret itself stands in none of them.
 [[nodiscard]] QList<Diagnostic> findClearSecrets(QByteArrayView text);
 
+/// Somebody else's text with each line cut off where such a thing begins, and without keys and
+/// tokens.
+[[nodiscard]] QString withoutClearSecrets(QString text);
+
 } // namespace castello

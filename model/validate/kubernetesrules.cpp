@@ -50,27 +50,6 @@ bool mayGiveItself(const QString &label)
         || isOf(u"kubelet.kubernetes.io"_s) || allowed.contains(label);
 }
 
-/// Kinds of a machine config that Talos refuses on workers.
-/// Source: Talos v1.14.0-rc.1 pkg/machinery/config/types/k8s.
-bool isForControlPlanes(const YamlValue &patch)
-{
-    static const QStringList kinds {u"KubeAPIServerConfig"_s,
-        u"KubeAdmissionControlConfig"_s,
-        u"KubeAggregatorCAConfig"_s,
-        u"KubeAuditPolicyConfig"_s,
-        u"KubeAuthenticationConfig"_s,
-        u"KubeAuthorizerConfig"_s,
-        u"KubeControllerManagerConfig"_s,
-        u"KubeCoreDNSConfig"_s,
-        u"KubeEtcdEncryptionConfig"_s,
-        u"KubeFlannelCNIConfig"_s,
-        u"KubeProxyConfig"_s,
-        u"KubeSchedulerConfig"_s,
-        u"KubeServiceAccountConfig"_s};
-    const YamlValue *kind = patch.find(u"kind");
-    return kind && kinds.contains(kind->text()) && !patch.find(u"$patch");
-}
-
 void checkLabel(const Group &group, const QString &name, const QString &value, Findings &findings)
 {
     const QStringList path {u"groups"_s, group.key, u"labels"_s, name};
@@ -182,32 +161,6 @@ void checkLabels(const Castle &castle, Findings &findings)
                         .arg(name, taint, u"gpu=true:NoSchedule"_s));
             }
         }
-    }
-}
-
-void checkPatches(const Castle &castle, Findings &findings)
-{
-    const auto check = [&findings](const QList<TalosPatch> &patches, const QStringList &path) {
-        for (const TalosPatch &patch : patches) {
-            const auto found = std::ranges::find_if(patch.documents, isForControlPlanes);
-            if (found != patch.documents.cend()) {
-                findings.error("patch-for-control-planes",
-                    path,
-                    Text::tr("Workers refuse a config with %1; move this patch to "
-                             "the group of the control planes")
-                        .arg(found->find(u"kind")->text()));
-            }
-        }
-    };
-    bool hasWorkers = false;
-    for (const Group &group : castle.groups) {
-        if (group.role == MachineRole::Worker) {
-            hasWorkers = true;
-            check(group.patches, {u"groups"_s, group.key, u"patches"_s});
-        }
-    }
-    if (hasWorkers) {
-        check(castle.cluster.patches, {u"cluster"_s, u"patches"_s});
     }
 }
 

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
-#include "model/castle/talosrelease.h"
 #include "model/edit/alterations.h"
 #include "model/providers/providerkind.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
+#include "model/versions/talosrelease.h"
 
 #include <QRegularExpression>
 #include <QSet>

@@ -47,6 +47,8 @@ void checkRecipients(const Castle &castle, Findings &findings);
 void checkVersionForms(const Castle &castle, Findings &findings);
 void checkVersionPairs(const Castle &castle, Findings &findings);
 void checkComponentVersions(const Castle &castle, Findings &findings);
+void checkReleases(const Castle &castle, Findings &findings);
+void checkWorkloadIsolation(const Castle &castle, Findings &findings);
 
 // addressrules.cpp
 void checkGateways(const Castle &castle, Findings &findings);
@@ -77,8 +79,15 @@ void checkLonghorn(const Castle &castle, Findings &findings);
 void checkPodNetwork(const Castle &castle, Findings &findings);
 void checkSubnetSizes(const Castle &castle, Findings &findings);
 void checkLabels(const Castle &castle, Findings &findings);
-void checkPatches(const Castle &castle, Findings &findings);
+
 void checkRegistryMirrors(const Castle &castle, Findings &findings);
+
+// patchrules.cpp
+void checkPatches(const Castle &castle, Findings &findings);
+
+// sourcerules.cpp
+void checkSources(const Castle &castle, Findings &findings);
+void checkOffline(const Castle &castle, Findings &findings);
 
 // apprules.cpp
 void checkIngress(const Castle &castle, Findings &findings);

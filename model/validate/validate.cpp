@@ -29,6 +29,8 @@ constexpr std::array kRules {
     checkVersionForms,
     checkVersionPairs,
     checkComponentVersions,
+    checkReleases,
+    checkWorkloadIsolation,
     checkGateways,
     checkSubnets,
     checkGroupAddresses,
@@ -53,6 +55,8 @@ constexpr std::array kRules {
     checkLabels,
     checkPatches,
     checkRegistryMirrors,
+    checkSources,
+    checkOffline,
     checkIngress,
     checkApps,
 };

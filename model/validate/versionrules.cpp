@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
-#include "model/castle/talosrelease.h"
+#include "model/generate/talos/taloscontract.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
+#include "model/versions/catalogue.h"
+#include "model/versions/talosrelease.h"
 
 #include <QRegularExpression>
 
@@ -37,6 +39,59 @@ void checkForm(const QString &key,
         fix);
 }
 
+QString talosFor(int kubernetes)
+{
+    for (const Release &release : catalogue(Product::Talos).releases) {
+        if (release.kubernetes.contains(kubernetes)) {
+            return Text::tr(
+                "Take one of these, or Talos %1. On a living castle upgrade Talos first.")
+                .arg(release.version);
+        }
+    }
+    return Text::tr("Take one of these.");
+}
+
+/// In the catalogue's words.
+QStringList circumstancesOf(const Castle &castle)
+{
+    const QMap<QString, bool> all {
+        {u"longhorn"_s, castle.components.longhorn.has_value()},
+        {u"addressPool"_s, castle.components.metallb.has_value()},
+        {u"charts"_s, castle.components != Components() || castle.cluster.cni == Cni::Cilium},
+        {u"dataDisks"_s,
+            std::ranges::any_of(
+                castle.groups, [](const Group &group) { return !group.dataDisks.isEmpty(); })},
+    };
+    return all.keys(true);
+}
+
+void checkRelease(const Castle &castle, Product which, const QString &version, Findings &findings)
+{
+    const ProductVersions &product = catalogue(which);
+    const QStringList path {u"versions"_s, product.key};
+    for (const Advisory &advisory : product.advisoriesOf(version, circumstancesOf(castle))) {
+        const QString cure = product.cureOf(advisory);
+        const QString fault = product.describe(version, advisory);
+        const QString remedy = Text::tr("Take %1 or later.").arg(cure);
+        if (advisory.isFatal) {
+            findings.error("version-unusable", path, fault, remedy, quickfix::write(path, cure));
+        } else {
+            findings.warning("version-advisory", path, fault, remedy, quickfix::write(path, cure));
+        }
+    }
+    const auto release = product.findRelease(version);
+    const auto kubernetes = minorVersion(castle.versions.kubernetes);
+    if (which != Product::Talos && release && kubernetes
+        && *kubernetes < release->kubernetes.oldest) {
+        findings.warning("version-needs-kubernetes",
+            path,
+            Text::tr("%1 %2 asks for Kubernetes v1.%3 or later; raise versions.kubernetes, or take "
+                     "an older %1")
+                .arg(product.title, version)
+                .arg(release->kubernetes.oldest));
+    }
+}
+
 } // namespace
 
 void checkVersionForms(const Castle &castle, Findings &findings)
@@ -45,12 +100,22 @@ void checkVersionForms(const Castle &castle, Findings &findings)
     static const QRegularExpression firstMajor(uR"(\Av1\.\d+\.\d+(?:-[\w.]+)?\z)"_s);
     static const QRegularExpression chart(uR"(\A\d+\.\d+\.\d+(?:-[\w.]+)?\z)"_s);
     static const QRegularExpression contract(uR"(\Av1\.\d+\z)"_s);
-    checkForm(u"talos"_s, castle.versions.talos, firstMajor, u"v1.13.9"_s, findings);
+    checkForm(
+        u"talos"_s, castle.versions.talos, firstMajor, catalogue(Product::Talos).usual, findings);
     checkForm(u"contract"_s, castle.versions.contract, contract, u"v1.13"_s, findings);
-    checkForm(u"kubernetes"_s, castle.versions.kubernetes, firstMajor, u"v1.36.2"_s, findings);
-    checkForm(u"flux"_s, castle.versions.flux, release, u"v2.9.4"_s, findings);
-    checkForm(u"longhorn"_s, castle.versions.longhorn, chart, u"1.12.1"_s, findings);
-    checkForm(u"cilium"_s, castle.versions.cilium, chart, u"1.20.1"_s, findings);
+    checkForm(u"kubernetes"_s,
+        castle.versions.kubernetes,
+        firstMajor,
+        catalogue(Product::Kubernetes).usual,
+        findings);
+    checkForm(u"flux"_s, castle.versions.flux, release, catalogue(Product::Flux).usual, findings);
+    checkForm(u"longhorn"_s,
+        castle.versions.longhorn,
+        chart,
+        catalogue(Product::Longhorn).usual,
+        findings);
+    checkForm(
+        u"cilium"_s, castle.versions.cilium, chart, catalogue(Product::Cilium).usual, findings);
 }
 
 void checkVersionPairs(const Castle &castle, Findings &findings)
@@ -98,7 +163,7 @@ void checkVersionPairs(const Castle &castle, Findings &findings)
                 .arg(range->oldest)
                 .arg(range->newest)
                 .arg(castle.versions.kubernetes),
-            Text::tr("Take one of these, or another Talos."));
+            talosFor(*kubernetes));
     }
 }
 
@@ -124,6 +189,37 @@ void checkComponentVersions(const Castle &castle, Findings &findings)
             Text::tr("“components.longhorn” needs a version; write it as versions.longhorn"),
             {},
             quickfix::addVersion(castle, u"longhorn"_s));
+    }
+}
+
+void checkReleases(const Castle &castle, Findings &findings)
+{
+    Findings basics;
+    checkVersionPairs(castle, basics);
+    if (!basics.take().isEmpty()) {
+        return; // those first
+    }
+    checkRelease(castle, Product::Talos, castle.versions.talos, findings);
+    if (castle.gitops.workloads) {
+        checkRelease(castle, Product::Flux, castle.versions.flux, findings);
+    }
+    if (castle.components.longhorn) {
+        checkRelease(castle, Product::Longhorn, castle.versions.longhorn, findings);
+    }
+    if (castle.cluster.cni == Cni::Cilium) {
+        checkRelease(castle, Product::Cilium, castle.versions.cilium, findings);
+    }
+}
+
+void checkWorkloadIsolation(const Castle &castle, Findings &findings)
+{
+    const auto contract = TalosContract::find(castle.versions.contract);
+    if (contract && contract->isolatesWorkloads() && castle.components.longhorn) {
+        findings.warning("workload-isolation",
+            {u"versions"_s, u"contract"_s},
+            Text::tr("Talos's workloadIsolation is off on these machines, because Longhorn enters "
+                     "the host's iscsid"),
+            Text::tr("Longhorn is untested with this contract; v1.13 is the safe choice."));
     }
 }
 

@@ -22,6 +22,8 @@ castello_add_acceptance_test(tst_livingchanges)
 castello_add_acceptance_test(tst_etcdrescue)
 castello_add_acceptance_test(tst_installed)
 castello_add_acceptance_test(tst_portal)
+castello_add_acceptance_test(tst_ownsources)
+castello_add_acceptance_test(tst_report)
 
 # Thirty kills at seeded moments; ./dev soak does one after every event.
 add_test(NAME tst_killanywhere COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/soak/kill_anywhere.py

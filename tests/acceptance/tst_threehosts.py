@@ -52,6 +52,12 @@ class ThreeHosts(SampleCase):
         self.assertEqual(status["poolMembers"], [])
         self.assertEqual([volume for volume in status["volumes"] if "vm-" in volume], [])
 
+    def test_4_a_machine_on_a_dead_host_still_exists(self):
+        self.assertEqual(self.bench.run("deploy", self.castle, "--yes", *on_lab()).code, 0)
+        self.bench.lab("outage", HOSTS[1], "0")
+        machines = self.bench.run("status", self.castle, "--json", *on_lab()).json()["machines"]
+        self.assertEqual([(it["exists"], it["state"]) for it in machines if it["name"].endswith("-2")], [(True, "silent")] * 2)
+
 
 if __name__ == "__main__":
     unittest.main()

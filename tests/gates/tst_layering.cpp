@@ -38,6 +38,7 @@ const QList<Layer> &layers()
         {u"model/"_s, {}},
         {u"qml/"_s, {}},
         {u"app/"_s, {u"qml/"_s, u"backends/"_s}},
+        {u"backends/archive/"_s, {}},
         {u"backends/async/"_s, {}},
         {u"backends/http/"_s, {u"backends/async/"_s}},
         {u"backends/flux/"_s, common},
@@ -59,6 +60,7 @@ const QList<Layer> &layers()
                     u"backends/imagefactory/"_s,
                     u"backends/kubernetes/"_s,
                     u"backends/providers/provider.h"_s,
+                    u"backends/providers/credentials.h"_s,
                     u"backends/providers/stepnotes.h"_s,
                     u"backends/run/"_s,
                     u"backends/secrets/"_s,
@@ -67,7 +69,8 @@ const QList<Layer> &layers()
         {u"backends/opening/"_s, allBackends},
         // The simulated data centre: never code of the clients that it is tested with.
         {u"backends/lab/"_s,
-            {u"backends/async/"_s,
+            {u"backends/archive/"_s,
+                u"backends/async/"_s,
                 u"backends/http/tlskeys.h"_s,
                 u"backends/lab/client/labpaths.h"_s, // where both find the control socket
                 u"backends/secrets/age/agekeys.h"_s, // its Flux opens encrypted files

@@ -4,6 +4,7 @@
 
 #include "backends/http/httptransport.h"
 #include "backends/lab/core/factory/imagefactory.h"
+#include "tests/support/files.h"
 
 #include <functional>
 #include <memory>
@@ -41,6 +42,9 @@ private:
         asked.path = request.target;
         asked.body = request.body.value_or(QByteArray());
         const lab::ApiResponse response = handler(asked);
+        if (request.download && !writeFile(request.download->path, response.body)) {
+            co_return failure(ErrorCode::InvalidInput, request.download->path);
+        }
         co_return HttpResponse {
             response.status, QString::fromLatin1(response.reason), {}, response.body};
     }

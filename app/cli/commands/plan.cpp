@@ -31,7 +31,7 @@ Async<int> plan(Arguments arguments, const Console *console, std::stop_token sto
         }
     }
     console->printJson(planToJson(planned.plan));
-    co_return planned.plan.isEmpty() ? 0 : kPlanHasChanges;
+    co_return planned.plan.hasChanges() ? kPlanHasChanges : 0;
 }
 
 } // namespace castello::cli

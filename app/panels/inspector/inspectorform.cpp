@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/edit/rename.h"
 #include "model/providers/providerkind.h"
+#include "model/versions/catalogue.h"
 #include "model/yaml/yamlpath.h"
 
 #include <algorithm>
@@ -50,6 +51,9 @@ public:
         const bool isHost = schema.kind == FieldKind::Host
             || (schema.kind == FieldKind::List && schema.itemKind == FieldKind::Host);
         field.suggestions = isHost ? toTexts(m_castle.hosts()) : schema.examples;
+        if (path.startsWith(u"versions.") && path != u"versions.contract") {
+            field.suggestions = suggestedVersions(path.section(u'.', 1), m_castle.versions.talos);
+        }
         return field;
     }
 
@@ -151,7 +155,7 @@ InspectorForm castleForm(const Castle &castle, const CastleSchema &schema)
     const FormMaker maker(castle, schema, castle.name);
     InspectorForm form {castle.name, titleAt(schema, {}), u"castle"_s, helpAt(schema, {}), {}};
     form.sections.append({{}, maker.section(u"metadata"_s)});
-    for (const QString &path : {u"versions"_s, u"cluster"_s, u"secrets"_s}) {
+    for (const QString &path : {u"versions"_s, u"cluster"_s, u"sources"_s, u"secrets"_s}) {
         form.sections.append({titleAt(schema, path), maker.section(path)});
     }
     return form;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/files/generate.h"
 
+#include "backends/engine/files/registrylogins.h"
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
@@ -49,10 +50,12 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
     CASTELLO_CO_TRY(wasMade, ensureAccess(site, stop));
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
     CASTELLO_CO_TRY(cluster, locate(site, stop));
+    CASTELLO_CO_CHECK(loadRegistryLogins(site));
     const GeneratorInput input {cluster->castle,
         site->access().bundle,
         talosAdminFor(*site, QDir(folder).filePath(kInfrastructureFolder), encryption),
-        site->extraSubjectNames};
+        site->extraSubjectNames,
+        site->secrets->logins};
     QList<std::pair<QString, QList<GeneratedFile>>> made; // all, before anything is written
     for (const Generator &generator : generators()) {
         const auto files = generator.generate(input);
@@ -86,10 +89,11 @@ Async<QList<GeneratedFile>> revealFiles(SitePointer site, std::stop_token stop)
             Text::tr("%1 has no secrets yet: the first deploy makes them").arg(site->castle.name));
     }
     CASTELLO_CO_TRY(cluster, locate(site, stop));
+    CASTELLO_CO_CHECK(loadRegistryLogins(site));
     const auto files = generateTalos(cluster->castle,
         site->access().bundle,
         site->access().talosAdmin,
-        {site->extraSubjectNames});
+        {site->extraSubjectNames, site->secrets->logins});
     if (!files) {
         co_return std::unexpected(files.error());
     }

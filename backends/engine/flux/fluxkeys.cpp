@@ -10,6 +10,7 @@
 #include "model/base/text.h"
 #include "model/generate/flux/fluxobjects.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/versions/catalogue.h"
 #include "model/yaml/yamljson.h"
 
 #include <QDir>
@@ -101,12 +102,18 @@ Result<void> renewHosts(const Site &site, YamlValue &manifest)
     });
 }
 
-Result<YamlValue> makeIdentity(const Site &)
+/// A file is as strong as its weakest recipient, which the cluster shall not be.
+Result<YamlValue> makeIdentity(const Site &site)
 {
-    return AgeIdentity::create().transform([](const AgeIdentity &identity) {
-        return secretManifest(
-            u"sops-age"_s, YamlValue::mapping({{kIdentityKey, textOf(identity.toText())}}));
-    });
+    const QStringList &operators = site.castle.secrets.operators;
+    const bool isPostQuantum = !operators.isEmpty()
+        && operators.filter(u"age1pq1").size() == operators.size()
+        && catalogue(Product::Flux).hasFeature(site.castle.versions.flux, u"postQuantumAge"_s);
+    return AgeIdentity::create(isPostQuantum ? AgeKeyType::PostQuantum : AgeKeyType::X25519)
+        .transform([](const AgeIdentity &identity) {
+            return secretManifest(
+                u"sops-age"_s, YamlValue::mapping({{kIdentityKey, textOf(identity.toText())}}));
+        });
 }
 
 /// The manifest in the file; `make` is called when there is no such file, and may be none.

@@ -108,6 +108,23 @@ Async<void> observeLonghorn(KubernetesObjects objects, ObservedGitOps *seen, std
     co_return {};
 }
 
+/// Source: helm-controller api/v2, HelmReleaseStatus.History: the newest first.
+Async<void> observeCharts(KubernetesObjects objects, ObservedGitOps *seen, std::stop_token stop)
+{
+    const KubernetesRef kind {longhornRelease().apiVersion, longhornRelease().kind};
+    CASTELLO_CO_TRY(releases, objects.list(kind, stop));
+    for (const QJsonObject &release : std::as_const(releases)) {
+        for (const QJsonValue snapshot : release[u"status"][u"history"].toArray()) {
+            if (snapshot[u"status"] == "deployed"_L1) {
+                seen->chartVersions.insert(
+                    snapshot[u"chartName"].toString(), snapshot[u"chartVersion"].toString());
+                break;
+            }
+        }
+    }
+    co_return {};
+}
+
 /// `manifest`: Flux's own objects; empty when nobody can say which those are now.
 Async<void> observeCluster(
     ClusterPointer cluster, ObservedGitOps *seen, QByteArray manifest, std::stop_token stop)
@@ -132,6 +149,9 @@ Async<void> observeCluster(
                return std::ranges::any_of(
                    deployments, [&](const QJsonObject &found) { return runs(found, one); });
            });
+    if (!seen->isPushed) {
+        CASTELLO_CO_CHECK(observeCharts(objects, seen, stop));
+    }
     if (!cluster->castle.components.longhorn) {
         CASTELLO_CO_CHECK(observeLonghorn(objects, seen, stop));
     }

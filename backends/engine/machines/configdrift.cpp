@@ -43,7 +43,12 @@ Async<QStringList> findMissingExtensions(
 Async<Comparison> askMachine(
     MachineApiPointer talos, Secret config, Config asNoted, std::stop_token stop)
 {
-    const auto judged = co_await talos->applyConfiguration(config, ApplyTime::Never, stop);
+    auto judged = co_await talos->applyConfiguration(config, ApplyTime::Never, stop);
+    if (judged && judged->mode == AppliedConfig::Mode::Reboot) {
+        // The guards of pod network and encryption must see all that differs, which weighs more
+        // than a rollback.
+        judged = co_await talos->applyConfiguration(config, ApplyTime::Soon, stop);
+    }
     if (!judged && judged.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(judged.error());
     }

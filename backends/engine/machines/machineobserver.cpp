@@ -42,6 +42,10 @@ Async<MachineFindings> observeMachine(ClusterPointer cluster, MachineId id, std:
         co_return found;
     }
     const MachineApiPointer talos = cluster->runningTalos(*found.machine.address);
+    if (!cluster->vms.value(id).iso.isEmpty()) {
+        const auto isOnDisk = co_await isInstalled(cluster, id, stop);
+        found.machine.isInstalling = !isOnDisk.value_or(false);
+    }
     CASTELLO_CO_CHECK(learnSystemUuid(cluster, id, stop));
     if (const auto version = co_await talos->version(stop)) {
         found.machine.talosVersion = version->tag;
@@ -134,11 +138,12 @@ Async<void> observeKubernetes(ClusterPointer cluster, ObservedWorld *world, std:
         }
     }
     CASTELLO_CO_TRY(missing,
-        inLanes<QString, MachineId>(ready, kLooksAtOnce, [cluster, stop](const MachineId &id) {
+        inLanes<Missing, MachineId>(ready, kLooksAtOnce, [cluster, stop](const MachineId &id) {
             return missingOnMachine(cluster, id, stop);
         }));
     for (qsizetype i = 0; i < ready.size(); ++i) {
-        world->machines[ready.at(i)].isReady = missing[i] && missing[i]->isEmpty();
+        world->machines[ready.at(i)].isReady = missing[i] && missing[i]->condition.isEmpty();
+        world->machines[ready.at(i)].isSettling = missing[i] && missing[i]->mayPass;
     }
     co_return {};
 }

@@ -18,25 +18,32 @@ const QString kIscsiService = u"ext-iscsid"_s;
 
 } // namespace
 
-Async<QString> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_token stop)
+Async<Missing> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_token stop)
 {
     const Machine *machine = cluster->findMachine(id);
     if (!machine) {
-        co_return QString();
+        co_return Missing {};
     }
     const MachineApiPointer talos = cluster->runningTalos(*machine);
     CASTELLO_CO_TRY(seen, talos->stage(stop));
     if (!seen.isReady) {
-        co_return withTalosWords(
-            Text::tr("all services of the machine to run"), seen.unmetConditions);
+        co_return Missing {
+            withTalosWords(Text::tr("all services of the machine to run"), seen.unmetConditions),
+            true};
+    }
+    // One that goes down checks nothing, and so says ready. Source: Talos v1.13.9
+    // controllers/runtime/machine_status.go.
+    // `booting` lasts as long as any extension waits for its config, on a machine that works.
+    if (seen.stage != TalosStage::Stage::Running && seen.stage != TalosStage::Stage::Booting) {
+        co_return Missing {Text::tr("Talos to be in its stage “running”"), true};
     }
     if (machine->dataDisks.isEmpty() || !cluster->castle.components.longhorn) {
-        co_return QString();
+        co_return Missing {};
     }
     const QList<VolumeSettings> volumes = talosSettings(cluster->castle, *machine).volumes;
     CASTELLO_CO_TRY(hasIscsi, talos->isServiceHealthy(kIscsiService, stop));
     if (!hasIscsi) {
-        co_return withTalosWords(Text::tr("the iSCSI service to run"), {kIscsiService});
+        co_return Missing {withTalosWords(Text::tr("the iSCSI service to run"), {kIscsiService})};
     }
     for (const VolumeSettings &volume : volumes) {
         if (volume.slot == 0) {
@@ -45,11 +52,24 @@ Async<QString> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_
         const QString name = volumeStatusId(volume, *cluster->site->contract);
         CASTELLO_CO_TRY(isReady, talos->isVolumeReady(name, stop));
         if (!isReady) {
-            co_return withTalosWords(
-                Text::tr("the volume %1 to be ready").arg(volume.name), {name});
+            co_return Missing {
+                withTalosWords(Text::tr("the volume %1 to be ready").arg(volume.name), {name})};
         }
     }
-    co_return QString();
+    co_return Missing {};
+}
+
+Async<bool> isInstalled(ClusterPointer cluster, MachineId machine, std::stop_token stop)
+{
+    const ObservedVm before = cluster->ownership.ours.value(machine);
+    const Machine *wanted = cluster->findMachine(machine);
+    const bool isBornFromIso = wanted != nullptr
+        && cluster->world.imagePaths.value(wanted->host, ImagePath::Import) == ImagePath::Iso;
+    if (before.iso.isEmpty() && !isBornFromIso) {
+        co_return true;
+    }
+    co_return co_await cluster->runningTalos(*cluster->addressOf(machine))
+        ->isServiceHealthy(u"cri"_s, stop);
 }
 
 } // namespace castello

@@ -35,7 +35,8 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         findings.append(
             imageFinding(Text::tr("the Image Factory could not be asked for Talos %1: %2")
                              .arg(version, versions.error().message),
-                Text::tr("the image is ordered from this computer: it must reach the factory")));
+                Text::tr("this computer must reach it; or name your own as sources.imageFactory, "
+                         "or bring the image as a file: “castello images add FILE”")));
     } else if (!versions->contains(version)) {
         const bool hasOthers = !versions->isEmpty();
         findings.append(

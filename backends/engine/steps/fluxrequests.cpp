@@ -77,7 +77,11 @@ std::optional<Error> lastingFailure(const QJsonObject &kustomization, const QStr
         return std::nullopt;
     }
     return Error {ErrorCode::InvalidInput,
-        words.contains("decrypt"_L1)
+        words.contains("configuring decryption is required"_L1)
+            ? Text::tr("Flux met an encrypted file, and its Kustomization has no spec.decryption; "
+                       "“castello identity cluster FILE” says how the castle's get one. Give your "
+                       "own the provider sops and the Secret sops-age")
+            : words.contains("decrypt"_L1)
             ? Text::tr("Flux cannot open an encrypted file of the workloads repository: it was "
                        "encrypted for other keys than the cluster's. Encrypt it for "
                        "secrets.cluster as well, push it, and deploy again")

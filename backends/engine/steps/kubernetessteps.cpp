@@ -42,6 +42,27 @@ Async<std::optional<KubernetesNode>> awaitOwnKubernetesNode(ClusterPointer clust
     }
 }
 
+constexpr int kLooksForPodNetwork = 90; ///< three minutes, for a patch or a script to bring one
+
+/// Every pod network is a DaemonSet.
+Async<void> requirePodNetwork(
+    ClusterPointer cluster, KubernetesClient kubernetes, std::stop_token stop)
+{
+    if (cluster->castle.cluster.cni != Cni::None) {
+        co_return {};
+    }
+    const KubernetesRef kind {QStringLiteral("apps/v1"), QStringLiteral("DaemonSet")};
+    const auto sets = co_await kubernetes.objects().list(kind, stop);
+    if (sets && std::ranges::all_of(*sets, [](const QJsonObject &set) {
+            return refOf(set).name == u"kube-proxy";
+        })) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("the machine has joined and needs a pod network, which “cni: none” leaves to "
+                     "you; install yours with “castello kubeconfig FILE”, then deploy again"));
+    }
+    co_return {};
+}
+
 } // namespace
 
 Async<QString> fetchKubeconfig(
@@ -94,6 +115,7 @@ Async<QString> awaitReady(
     if (!kubernetes) {
         co_return std::unexpected(kubernetes.error());
     }
+    int looksAtNotReady = 0;
     for (int attempt = 0;; ++attempt) {
         QString condition = Text::tr("the Kubernetes node to be Ready");
         const auto own = co_await kubernetes->kubernetesNode(step.subject, stop);
@@ -107,7 +129,10 @@ Async<QString> awaitReady(
             if (!missing && !mayPass(missing.error())) {
                 co_return std::unexpected(missing.error());
             }
-            condition = missing.value_or(Text::tr("the machine to say how it is"));
+            condition = missing ? missing->condition : Text::tr("the machine to say how it is");
+        }
+        if (!isReady && own && *own && ++looksAtNotReady == kLooksForPodNetwork) {
+            CASTELLO_CO_CHECK(requirePodNetwork(cluster, *kubernetes, stop));
         }
         if (condition.isEmpty()) {
             co_return Text::tr("is Ready");

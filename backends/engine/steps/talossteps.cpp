@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/machines/machineaddresses.h"
+#include "backends/engine/machines/machinereadiness.h"
 #include "backends/engine/steps/machineidentity.h"
 #include "backends/engine/steps/steps.h"
 #include "model/base/text.h"
@@ -31,6 +32,21 @@ Result<Machine> plannedMachine(const Cluster &cluster, const Step &step)
             Text::tr("%1 is not in the castle any more; plan again").arg(step.subject));
     }
     return *machine;
+}
+
+/// An installation that fails reboots the machine, which forgets its config. Source: Talos v1.13.9
+/// machined, main.go.
+Async<void> requireKeptConfig(ClusterPointer cluster, IpAddress address, std::stop_token stop)
+{
+    const auto stage = co_await cluster->talos(address, TalosMaintenance {})->stage(stop);
+    if (stage && stage->stage == TalosStage::Stage::Maintenance) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr(
+                "the machine is in maintenance mode again: its installation failed, or it was "
+                "restarted meanwhile. See that it can pull its installer image, and deploy again"),
+            QStringLiteral("installer [Failed]"));
+    }
+    co_return {};
 }
 
 /// As noted on its VM before this run.
@@ -69,7 +85,8 @@ Async<ApplyTime> offerConfig(ClusterPointer cluster,
             Text::tr("another machine answers in place of %1; nothing was sent to it")
                 .arg(machine.name));
     }
-    CASTELLO_CO_TRY(judged, talos->applyConfiguration(config, ApplyTime::Never, stop));
+    CASTELLO_CO_TRY(judged, talos->applyConfiguration(config, ApplyTime::Soon, stop));
+
     // The same is sent all the same: another one may wait for the next start.
     const bool waits = !judged.isSame && (moves || judged.mode == AppliedConfig::Mode::Reboot);
     const ApplyTime when = waits ? ApplyTime::NextStart : ApplyTime::Now;
@@ -171,7 +188,7 @@ Async<QString> applyConfig(
     CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop));
     const Secret bytes(config->content);
     context->report(Text::tr("the machine to check the config"));
-    CASTELLO_CO_TRY(dryRun, talos->applyConfiguration(bytes, ApplyTime::Never, stop));
+    CASTELLO_CO_TRY(dryRun, talos->applyConfiguration(bytes, ApplyTime::Soon, stop));
     CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
     CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop)); // the note may have waited for minutes
     context->report(Text::tr("the machine to take the config"));
@@ -189,6 +206,7 @@ Async<QString> awaitTalos(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
     context->report(Text::tr("the Talos API to answer with the cluster's certificate"));
+    bool wasInstalling = false;
     for (int attempt = 0;; ++attempt) {
         if (cluster->vms.contains(*step.machine)) { // it may live where it was before
             CASTELLO_CO_TRY(seen, findLivingMachine(cluster, *step.machine, stop));
@@ -199,8 +217,18 @@ Async<QString> awaitTalos(
         }
         const auto version = co_await cluster->runningTalos(*address)->version(stop);
         if (version) {
-            CASTELLO_CO_CHECK(learnSystemUuid(cluster, *step.machine, stop));
-            co_return Text::tr("runs Talos %1").arg(version->tag);
+            const auto isOnDisk = co_await isInstalled(cluster, *step.machine, stop);
+            if (isOnDisk.value_or(false)) {
+                CASTELLO_CO_CHECK(learnSystemUuid(cluster, *step.machine, stop));
+                co_return Text::tr("runs Talos %1").arg(version->tag);
+            }
+            wasInstalling = true;
+            context->report(Text::tr("Talos to run from its disk"));
+            CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
+            continue;
+        }
+        if (wasInstalling || attempt >= 3 * kUsualAttempts) {
+            CASTELLO_CO_CHECK(requireKeptConfig(cluster, *address, stop));
         }
         if (attempt >= kUsualAttempts) {
             context->report(

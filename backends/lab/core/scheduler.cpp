@@ -42,4 +42,18 @@ bool Scheduler::runNext()
     return true;
 }
 
+std::chrono::milliseconds Scheduler::advanceWhile(
+    std::chrono::milliseconds duration, const std::function<bool()> &mayGoOn)
+{
+    const Time end = m_now + duration;
+    while (!m_events.empty() && m_events.begin()->first.due <= end) {
+        runNext();
+        if (!mayGoOn()) {
+            return end - m_now;
+        }
+    }
+    m_now = std::max(m_now, end);
+    return {};
+}
+
 } // namespace castello::lab

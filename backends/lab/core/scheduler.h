@@ -26,6 +26,9 @@ public:
     void cancel(EventId id);
     /// Moves time on, running everything that is due at its own time.
     void advanceTo(Time time);
+    /// As advance, but asks after each event. Returns the time that is left.
+    std::chrono::milliseconds advanceWhile(
+        std::chrono::milliseconds duration, const std::function<bool()> &mayGoOn);
     void advance(std::chrono::milliseconds duration) { advanceTo(m_now + duration); }
     /// Runs the next event, however far off. False when there is none.
     bool runNext();

@@ -91,6 +91,8 @@ public:
     QMap<QString, Storage> sharedStorages; ///< the same on every host
     QMap<QString, Pool> pools;
     QMap<QString, QString> vnets; ///< bridges of hosts that are vnets → their zone
+    std::optional<QStringList> allowedTags; ///< `user-tag-access` with a list; none = free
+    QStringList registeredTags;
     std::map<int, Vm> vms; ///< pointers to its members stay valid
     /// Images that may be downloaded: the lab's factory. Empty answer = HTTP error from there.
     std::function<QString(const QString &url)> imageOf;

@@ -5,6 +5,7 @@ target_sources(castello_lab_guests PRIVATE
     config/classicform.cpp
     config/documentkinds.cpp
     config/machineconfig.cpp
+    config/pullsettings.cpp
     endpoint.cpp
     flux/certmanager.cpp
     flux/charts.cpp
@@ -19,6 +20,7 @@ target_sources(castello_lab_guests PRIVATE
     etcdcalls.cpp
     etcdcluster.cpp
     guestpark.cpp
+    guesttrouble.cpp
     kubernetescluster.cpp
     machinecalls.cpp
     objects/conditions.cpp

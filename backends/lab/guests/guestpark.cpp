@@ -236,6 +236,11 @@ void GuestPark::finishInstallations()
         }
         GuestHardware hardware = machine->hardware();
         const TalosImage image = machine->image();
+        if (machine->session().troubles.contains(u"installer"_s)) { // it reboots, into the ISO
+            machine->powerOff();
+            machine->powerOn(hardware, image, m_random);
+            continue;
+        }
         if (m_installListener) {
             m_installListener(vmid, hardware.image);
         }

@@ -33,6 +33,9 @@ public:
 
     /// Whether a machine that starts can set its clock; without the time it joins nobody.
     bool hasTimeServers = true;
+    QList<GuestTrouble> troubles; ///< of one part the first counts
+    /// When set, all that machines reach: registries, by the URL of their API.
+    std::optional<QMap<QString, HouseRegistry>> closedHouse;
     /// What clusters read their repositories from; null = no Git server is reached.
     const GitSource *git = nullptr;
     /// What it issued to all the clusters that there ever were.

@@ -4,6 +4,7 @@
 
 #include "backends/lab/guests/etcdcalls.h"
 #include "backends/lab/guests/guestpark.h"
+#include "model/yaml/yamlemitter.h"
 
 #include <QUuid>
 #include <QVersionNumber>
@@ -31,6 +32,7 @@ QStringList rolesFor(MachineMethod method)
         return {kAdmin, kOperator, kEtcdBackup};
     case MachineMethod::Hostname:
     case MachineMethod::List:
+    case MachineMethod::Logs:
     case MachineMethod::ReadResource:
     case MachineMethod::ServiceList:
     case MachineMethod::Version:
@@ -51,10 +53,10 @@ bool isAtLeast(const QString &version, const QVersionNumber &least)
 }
 
 /// The lines in which two configurations differ, in the order of a diff.
-QString difference(const MachineConfig &before, const MachineConfig &after)
+QString difference(QByteArrayView before, QByteArrayView after)
 {
-    const QStringList old = QString::fromUtf8(before.text.reveal()).split(u'\n');
-    const QStringList recent = QString::fromUtf8(after.text.reveal()).split(u'\n');
+    const QStringList old = QString::fromUtf8(before).split(u'\n');
+    const QStringList recent = QString::fromUtf8(after).split(u'\n');
     QStringList lines;
     for (const QString &line : old) {
         if (!recent.contains(line)) {
@@ -80,13 +82,16 @@ CallResult<ApplyOutcome> chooseMode(
         return ApplyOutcome {mode, u"Staged configuration to be applied after the next reboot"_s};
     }
     if (waits && (mode == ApplyMode::NoReboot || mode == ApplyMode::Try)) {
-        return refuse(
-            CallCode::InvalidArgument, u"this config change can't be applied in immediate mode"_s);
+        return refuse(CallCode::InvalidArgument,
+            u"this config change can't be applied in immediate mode\ndiff:\n"_s
+                + difference(emitYaml(machine.disk().config->startSettings),
+                    emitYaml(config.startSettings)));
     }
     if (mode == ApplyMode::Reboot || waits) {
         return ApplyOutcome {ApplyMode::Reboot, u"Applied configuration with a reboot"_s};
     }
-    return ApplyOutcome {ApplyMode::NoReboot, u"Applied configuration without a reboot"_s};
+    return ApplyOutcome {mode == ApplyMode::Try ? mode : ApplyMode::NoReboot,
+        u"Applied configuration without a reboot"_s};
 }
 
 CallResult<ApplyOutcome> changeRunning(
@@ -102,7 +107,11 @@ CallResult<ApplyOutcome> changeRunning(
     }
     if (isDryRun) {
         outcome->details = u"Dry run summary:\n%1 (skipped in dry-run).\nConfig diff:\n\n%2"_s.arg(
-            outcome->details, difference(*disk.config, config));
+            outcome->details, difference(disk.config->text.reveal(), config.text.reveal()));
+        return outcome;
+    }
+    if (mode == ApplyMode::Try) {
+        machine.session().beforeTrial = std::exchange(disk.config, std::move(config));
         return outcome;
     }
     if (outcome->mode == ApplyMode::NoReboot) {
@@ -143,6 +152,9 @@ CallResult<ApplyOutcome> applyConfiguration(
     const bool isRunning = machine.stage() == TalosMachine::Stage::Running;
     if (isRunning && mode == ApplyMode::Reboot && isAtLeast(machine.image().version, {1, 14})) {
         return refuse(CallCode::Unimplemented, u"apply mode REBOOT is not supported"_s);
+    }
+    if (mode != ApplyMode::Try) { // before anything is looked at, `dry_run` too
+        machine.session().beforeTrial.reset();
     }
     auto config = parseMachineConfig(text, machine.image().version);
     if (!config) {
@@ -249,7 +261,21 @@ QList<ServiceState> services(const TalosMachine &machine)
     if (machine.image().extensions.contains(u"siderolabs/iscsi-tools")) {
         list.append({u"ext-iscsid"_s, s.cri.isOn() ? u"Running"_s : u"Waiting"_s, false, true});
     }
+    for (ServiceState &service : list) {
+        if (const auto trouble = s.troubles.constFind(service.id); trouble != s.troubles.cend()) {
+            service = {service.id, trouble->state, false, false, trouble->words};
+        }
+    }
     return list;
+}
+
+CallResult<QByteArray> lastLogLine(const TalosMachine &machine, const QString &id)
+{
+    const QString line = machine.session().troubles.value(id.section(u':', -1)).lastLogLine;
+    if (line.isEmpty()) {
+        return refuse(CallCode::Unknown, u"container \"%1\" not found"_s.arg(id));
+    }
+    return line.toUtf8() + '\n';
 }
 
 } // namespace castello::lab

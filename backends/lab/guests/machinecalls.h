@@ -27,6 +27,7 @@ enum class MachineMethod {
     Kubeconfig,
     Read,
     List,
+    Logs,
     ReadResource,
     Reset,
     ServiceList,
@@ -72,7 +73,11 @@ struct ServiceState
     QString state; ///< `Running`, `Preparing`, `Waiting`
     bool isHealthy = false;
     bool isHealthUnknown = false; ///< it has no health check, or does not run
+    QString lastEvent {};
 };
 [[nodiscard]] QList<ServiceState> services(const TalosMachine &machine);
+
+/// Of a service, or of `NAMESPACE/POD:CONTAINER`. Errors: Unknown (it has written none).
+[[nodiscard]] CallResult<QByteArray> lastLogLine(const TalosMachine &machine, const QString &id);
 
 } // namespace castello::lab

@@ -3,6 +3,7 @@
 #include "backends/lab/guests/talosmachine.h"
 
 #include "backends/lab/guests/guestpark.h"
+#include "model/versions/talosrelease.h"
 
 #include <utility>
 
@@ -90,7 +91,9 @@ TalosMachine::Stage TalosMachine::stage() const
     if (!m_disk.config || !m_session->left.isOn()) {
         return Stage::Maintenance;
     }
-    return m_hardware.isFromIso ? Stage::Booting : Stage::Running; // it installs itself meanwhile
+    // It installs itself meanwhile; since v1.13 with its API up. Source: v1alpha1_sequencer.go.
+    return m_hardware.isFromIso && minorVersion(m_image.version) < 13 ? Stage::Booting
+                                                                      : Stage::Running;
 }
 
 QString TalosMachine::hostname() const
@@ -136,23 +139,28 @@ void TalosMachine::tickServices(const GuestPark &park)
     }
     MachineSession &s = *m_session;
     const auto now = park.now();
-    s.booted.update(true, now);
+    s.troubles = troublesOf(park, *this);
+    const auto works = [&s](const QString &part) { return !s.troubles.contains(part); };
+    if (s.trial.update(s.beforeTrial.has_value(), now)) {
+        m_disk.config = std::exchange(s.beforeTrial, std::nullopt);
+    }
+    s.booted.update(works(u"boot"_s), now);
     s.left.update(s.isApplying, now);
     s.installed.update(
         m_hardware.isFromIso && s.left.isOn() && m_disk.config && m_disk.config->hasInstallDisk,
         now);
     const bool isRunning = stage() == Stage::Running && address();
-    s.time.update(isRunning && (s.time.isOn() || park.hasTimeServers), now);
-    s.cri.update(isRunning, now);
-    s.kubelet.update(s.cri.isOn(), now);
+    s.time.update(isRunning && works(u"time"_s) && (s.time.isOn() || park.hasTimeServers), now);
+    s.cri.update(isRunning && !m_hardware.isFromIso && works(u"cri"_s), now);
+    s.kubelet.update(s.cri.isOn() && works(u"kubelet"_s), now);
     if (isRunning && s.issuer.key.isEmpty()) {
         // A worker's certificate comes from a control plane's trustd.
         const CertificateAndKey *issuer
             = isControlPlane() ? &m_disk.config->osAuthority : park.trustd(m_disk.config->identity);
         s.issuer = issuer ? *issuer : CertificateAndKey();
     }
-    s.apid.update(isRunning && !s.issuer.key.isEmpty(), now);
-    s.trustd.update(s.apid.isOn() && isControlPlane(), now);
+    s.apid.update(isRunning && works(u"apid"_s) && !s.issuer.key.isEmpty(), now);
+    s.trustd.update(s.apid.isOn() && !m_hardware.isFromIso && isControlPlane(), now);
     s.reset.update(s.resetOrder.has_value(), now);
 }
 
@@ -160,7 +168,8 @@ void TalosMachine::tickEtcd(GuestPark &park)
 {
     const auto now = park.now();
     const bool canRun = m_session && isControlPlane() && m_session->time.isOn()
-        && m_session->cri.isOn() && !m_session->resetOrder && !m_session->isEtcdStopped;
+        && m_session->cri.isOn() && !m_session->resetOrder && !m_session->isEtcdStopped
+        && !m_session->troubles.contains(u"etcd"_s);
     if (canRun && !m_disk.hasEtcdData) {
         TalosCluster *known = park.cluster(m_disk.config->identity);
         const bool mayJoin = known && known->etcd.hasQuorum() && !known->etcd.hasLearner();
@@ -194,6 +203,8 @@ void TalosMachine::tickApiServer(Scheduler::Time now)
         = m_disk.cluster ? m_disk.cluster->etcd.find(m_disk.etcdMember) : nullptr;
     // It starts on a healthy etcd only, but stays when the quorum is lost.
     m_session->apiServer.update(member && member->isUp && !member->isLearner
+            && !m_session->troubles.contains(u"kube-apiserver"_s)
+            && !m_session->troubles.contains(u"kubelet"_s)
             && (isEtcdHealthy() || m_session->apiServer.isOn()),
         now);
 }
@@ -228,7 +239,7 @@ QStringList TalosMachine::unmetConditions(const GuestPark &park) const
     if (!hasServices) {
         unmet.append(u"services"_s);
     }
-    if (isControlPlane() && !s.apiServer.isOn()) {
+    if (isControlPlane() && (!s.apiServer.isOn() || !staticPodTroubles().isEmpty())) {
         unmet.append(u"staticPods"_s);
     }
     const TalosCluster *known = cluster(park);
@@ -237,6 +248,15 @@ QStringList TalosMachine::unmetConditions(const GuestPark &park) const
         unmet.append(u"nodeReady"_s);
     }
     return unmet;
+}
+
+QList<GuestTrouble> TalosMachine::staticPodTroubles() const
+{
+    QList<GuestTrouble> troubles = m_session->troubles.values();
+    troubles.removeIf([this](const GuestTrouble &it) {
+        return !isControlPlane() || !it.part.startsWith(u"kube-");
+    });
+    return troubles;
 }
 
 KubernetesNodeInfo TalosMachine::kubernetesNodeInfo() const

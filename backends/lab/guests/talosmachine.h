@@ -5,6 +5,7 @@
 #include "backends/lab/core/guest.h"
 #include "backends/lab/guests/config/machineconfig.h"
 #include "backends/lab/guests/delayed.h"
+#include "backends/lab/guests/guesttrouble.h"
 #include "backends/lab/guests/talosimage.h"
 
 #include <QRandomGenerator>
@@ -78,6 +79,9 @@ struct MachineSession
     Delayed registration;
     Delayed reset;
     std::optional<ResetOrder> resetOrder;
+    QMap<QString, GuestTrouble> troubles; ///< by part
+    std::optional<MachineConfig> beforeTrial; ///< comes back a minute after `--mode=try`
+    Delayed trial {std::chrono::minutes(1)};
 };
 
 /// One VM that runs Talos.
@@ -110,6 +114,8 @@ public:
     }
     [[nodiscard]] bool isEtcdHealthy() const;
     [[nodiscard]] bool isApiServerUp() const { return m_session && m_session->apiServer.isOn(); }
+    /// Of a control plane.
+    [[nodiscard]] QList<GuestTrouble> staticPodTroubles() const;
     /// The cluster that it belongs to; null before a bootstrap.
     [[nodiscard]] TalosCluster *cluster(const GuestPark &park) const;
     /// What still keeps the machine from being ready, in Talos's names.

@@ -135,6 +135,7 @@ void LabShell::makeUniverse()
     }
     m_castles.clear();
     m_tally = {};
+    m_behind = {};
     m_universe->world.faults = FaultScript(m_faults);
 }
 
@@ -148,7 +149,10 @@ void LabShell::advance()
 {
     const double elapsed = double(m_lastAdvance.nsecsElapsed()) / 1e6 * m_speed;
     m_lastAdvance.start();
-    m_universe->scheduler.advance(std::chrono::milliseconds(qint64(elapsed)));
+    // A lab that cannot keep up falls behind, and still answers.
+    m_behind
+        = m_universe->scheduler.advanceWhile(m_behind + std::chrono::milliseconds(qint64(elapsed)),
+            [this] { return m_lastAdvance.durationElapsed() < 250ms; });
 }
 
 void LabShell::serve(const ApiRequest &request, const ApiResponder &respond)
@@ -178,6 +182,7 @@ const QMap<QString, LabShell::Control> &LabShell::controls()
         {u"addUser"_s, &LabShell::addPerson},
         {u"withhold"_s, &LabShell::withhold},
         {u"scenario"_s, &LabShell::setScenario},
+        {u"trouble"_s, &LabShell::addTrouble},
         {u"outage"_s, &LabShell::beginOutage},
         {u"secretRead"_s, &LabShell::secretRead},
         {u"secretWrite"_s, &LabShell::secretWrite},
@@ -326,6 +331,17 @@ QJsonObject LabShell::setScenario(const QJsonObject &request)
         return failed(rules.error().join(u'\n'));
     }
     setFaults(*rules);
+    return {};
+}
+
+/// `{machine, part, state, words}`: see GuestTrouble.
+QJsonObject LabShell::addTrouble(const QJsonObject &request)
+{
+    m_universe->guests.troubles.append({request[u"machine"].toString(),
+        request[u"part"].toString(),
+        request[u"state"].toString(),
+        request[u"words"].toString(),
+        request[u"log"].toString()});
     return {};
 }
 

@@ -69,6 +69,7 @@ private:
     [[nodiscard]] QJsonObject withhold(const QJsonObject &request);
     [[nodiscard]] QJsonObject setScenario(const QJsonObject &request);
     [[nodiscard]] QJsonObject beginOutage(const QJsonObject &request);
+    [[nodiscard]] QJsonObject addTrouble(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRead(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretWrite(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRemove(const QJsonObject &request);
@@ -91,6 +92,7 @@ private:
     RequestTally m_tally;
     QTimer m_timer;
     QElapsedTimer m_lastAdvance;
+    std::chrono::milliseconds m_behind {0}; ///< virtual time that is yet to be played
     QElapsedTimer m_lastRequest;
 };
 

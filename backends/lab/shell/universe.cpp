@@ -127,6 +127,7 @@ QString furnish(World &world, const QJsonObject &request)
                 u"Pool.Audit"_s});
     }
     grant(world, u"/sdn/zones/localnetwork"_s, {u"SDN.Use"_s, u"SDN.Audit"_s});
+    grant(world, u"/mapping"_s, {u"Mapping.Use"_s}); // custom CPU models
     grant(world, u"/nodes"_s, {u"Sys.Audit"_s, u"Sys.AccessNetwork"_s});
     for (const QJsonValue entry : request[u"templates"_s].toArray()) {
         if (const QString error = addTemplate(world, entry.toObject()); !error.isEmpty()) {

@@ -39,7 +39,8 @@ Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std
     CASTELLO_CO_TRY(credentials, lab.credentials(stop));
     const TlsTrust factoryTrust {GivenAuthorities {credentials.authority}, kLoopback, {}};
     const QUrl releases(credentials.factoryUrl + "/flux"_L1);
-    if (const auto set = setSources(*site, QUrl(credentials.factoryUrl), releases, factoryTrust);
+    if (const auto set
+        = setSources(*site, {QUrl(credentials.factoryUrl), factoryTrust}, {releases, factoryTrust});
         !set) {
         co_return std::unexpected(set.error());
     }

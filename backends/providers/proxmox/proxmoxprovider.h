@@ -33,6 +33,10 @@ public:
     [[nodiscard]] Async<void> writeClaim(ClaimOrder order, std::stop_token stop) const override;
     [[nodiscard]] Async<void> adopt(
         Machine machine, ObservedVm vm, OwnershipClaim claim, std::stop_token stop) const override;
+    [[nodiscard]] QString release() const override
+    {
+        return cluster()->release ? cluster()->release->name() : QString();
+    }
     [[nodiscard]] QString adviceOnUnseenVm() const override;
     [[nodiscard]] Async<QStringList> settle(
         QList<JournalFact> facts, Plan::Purpose purpose, std::stop_token stop) const override;

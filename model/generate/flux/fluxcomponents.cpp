@@ -55,7 +55,7 @@ FluxComponent longhornComponent(const Castle &castle)
     component.name = u"longhorn"_s;
     const QString space = u"longhorn-system"_s;
     component.controller = {namespaceObject(space, PodSecurity::Privileged)};
-    component.controller += helmRelease(kLonghornChart, castle.versions.longhorn, space, values);
+    component.controller += helmRelease(chartsOf(castle).value(u"longhorn"_s), space, values);
     keep(component);
     return component;
 }
@@ -71,8 +71,7 @@ FluxComponent ciliumComponent(const Castle &castle)
     FluxComponent component;
     component.name = u"cilium"_s;
     component.controller = {ciliumInstallerScript(castle)};
-    component.controller += helmRelease(kCiliumChart,
-        castle.versions.cilium,
+    component.controller += helmRelease(chartsOf(castle).value(u"cilium"_s),
         u"kube-system"_s,
         ciliumValues(castle, int(machinesOf(castle).size())));
     keep(component);
@@ -104,8 +103,7 @@ FluxComponent metalLbComponent(const Castle &castle)
     FluxComponent component;
     component.name = u"metallb"_s;
     component.controller = {namespaceObject(space, PodSecurity::Privileged)};
-    component.controller += helmRelease(kMetalLbChart,
-        kMetalLbChart.version,
+    component.controller += helmRelease(chartsOf(castle).value(u"metallb"_s),
         space,
         // Layer 2 only; the chart would run a BGP daemon on every machine.
         YamlValue::mapping({{u"frrk8s"_s, YamlValue::mapping({{u"enabled"_s, false}})}}));
@@ -157,7 +155,7 @@ FluxComponent traefikComponent(const Castle &castle, const QStringList &after)
     component.after = after;
     component.controller = {namespaceObject(component.name, PodSecurity::Default)};
     component.controller
-        += helmRelease(kTraefikChart, kTraefikChart.version, component.name, values);
+        += helmRelease(chartsOf(castle).value(u"traefik"_s), component.name, values);
     return component;
 }
 
@@ -205,8 +203,7 @@ FluxComponent certManagerComponent(const Castle &castle)
     FluxComponent component;
     component.name = u"cert-manager"_s;
     component.controller = {namespaceObject(component.name, PodSecurity::Default)};
-    component.controller += helmRelease(kCertManagerChart,
-        kCertManagerChart.version,
+    component.controller += helmRelease(chartsOf(castle).value(u"cert-manager"_s),
         component.name,
         YamlValue::mapping({{u"crds"_s, YamlValue::mapping({{u"enabled"_s, true}})}}));
     component.config

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/fluxobjects.h"
 
+#include "model/yaml/yamlpath.h"
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -22,7 +24,7 @@ YamlValue retrying()
     });
 }
 
-YamlValue ociRepository(const Chart &chart, const QString &version, const QString &namespaceName)
+YamlValue ociRepository(const Chart &chart, const QString &namespaceName)
 {
     YamlValue source = kubernetesObject(
         u"source.toolkit.fluxcd.io/v1"_s, u"OCIRepository"_s, chart.name, namespaceName);
@@ -30,7 +32,7 @@ YamlValue ociRepository(const Chart &chart, const QString &version, const QStrin
         YamlValue::mapping({
             {u"interval"_s, u"12h"_s},
             {u"url"_s, chart.url},
-            {u"ref"_s, YamlValue::mapping({{u"tag"_s, version}})},
+            {u"ref"_s, YamlValue::mapping({{u"tag"_s, chart.version}})},
             {u"layerSelector"_s,
                 YamlValue::mapping({
                     {u"mediaType"_s, u"application/vnd.cncf.helm.chart.content.v1.tar+gzip"_s},
@@ -87,19 +89,18 @@ YamlValue namespaceObject(const QString &name, PodSecurity security)
         {{u"apiVersion"_s, u"v1"_s}, {u"kind"_s, u"Namespace"_s}, {u"metadata"_s, metadata}}));
 }
 
-QList<YamlValue> helmRelease(
-    const Chart &chart, const QString &version, const QString &namespaceName, YamlValue values)
+QList<YamlValue> helmRelease(const Chart &chart, const QString &namespaceName, YamlValue values)
 {
-    const bool isOci = chart.url.startsWith("oci://"_L1);
+
     YamlValue spec = YamlValue::mapping({{u"interval"_s, u"1h"_s}, {u"timeout"_s, u"15m"_s}});
-    if (isOci) {
+    if (chart.isOci()) {
         spec.insert(u"chartRef"_s, named(u"OCIRepository"_s, chart.name));
     } else {
         spec.insert(u"chart"_s,
             YamlValue::mapping({{u"spec"_s,
                 YamlValue::mapping({
                     {u"chart"_s, chart.name},
-                    {u"version"_s, version},
+                    {u"version"_s, chart.version},
                     {u"sourceRef"_s, named(u"HelmRepository"_s, chart.name)},
                 })}}));
     }
@@ -110,8 +111,18 @@ QList<YamlValue> helmRelease(
     YamlValue release = kubernetesObject(
         u"helm.toolkit.fluxcd.io/v2"_s, u"HelmRelease"_s, chart.name, namespaceName);
     release.insert(u"spec"_s, std::move(spec));
-    return {
-        isOci ? ociRepository(chart, version, namespaceName) : helmRepository(chart, namespaceName),
+    const YamlValue source = chart.isOci() ? ociRepository(chart, namespaceName)
+                                           : helmRepository(chart, namespaceName);
+    if (chart.authority.isEmpty()) {
+        return {source, release};
+    }
+    // Flux takes an authority from a Secret only, public though it is.
+    const QString name = chart.name + u"-authority"_s;
+    YamlValue authority = kubernetesObject(u"v1"_s, u"Secret"_s, name, namespaceName);
+    authority.insert(
+        u"stringData"_s, YamlValue::mapping({{u"ca.crt"_s, QString::fromLatin1(chart.authority)}}));
+    return {authority,
+        *withYamlValue(source, {u"spec"_s, u"certSecretRef"_s, u"name"_s}, name),
         release};
 }
 

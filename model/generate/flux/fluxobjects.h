@@ -32,7 +32,7 @@ enum class PodSecurity { Default, Privileged };
 /// installs it; both are named like the chart. Failed installs are tried again; Helm's default is
 /// never.
 [[nodiscard]] QList<YamlValue> helmRelease(
-    const Chart &chart, const QString &version, const QString &namespaceName, YamlValue values);
+    const Chart &chart, const QString &namespaceName, YamlValue values);
 
 /// What a Flux Kustomization applies, and after which others.
 struct FluxKustomization

@@ -8,6 +8,7 @@ target_sources(castello_model PRIVATE
     kubedocuments.cpp
     machineconfig.cpp
     networkdocuments.cpp
+    registries.cpp
     schematic.cpp
     talosconfig.cpp
     taloscontract.cpp

@@ -163,6 +163,17 @@ TalosSettings talosSettings(
     for (const auto &[registry, url] : castle.cluster.registryMirrors.asKeyValueRange()) {
         settings.registryMirrors.insert(registry, {url});
     }
+    for (const auto &[server, text] : castle.sources.authorities.asKeyValueRange()) {
+        settings.registryAuthorities.insert(server, certificatesAsPem(text));
+    }
+    const QString factory = serverOf(castle.sources.imageFactory);
+    if (!factory.isEmpty() && settings.registryMirrors.contains(u"*"_s)
+        && !settings.registryMirrors.contains(factory)) {
+        settings.registryMirrors.insert(factory, {u"https://"_s + factory});
+    }
+    settings.isOffline = castle.sources.isOffline;
+    // Its engine enters iscsid's namespaces through /host/proc. Source: longhorn/longhorn#12548.
+    settings.isolatesWorkloads = !castle.components.longhorn;
     const TalosPlatform &platform = kindAt(castle, machine.host).platform;
     if (platform.assignsUuids) {
         settings.labels.insert(kMachineLabel, machine.id.toString());

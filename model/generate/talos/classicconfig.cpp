@@ -4,6 +4,7 @@
 
 #include "model/generate/talos/commonconfig.h"
 #include "model/generate/talos/networkdocuments.h"
+#include "model/generate/talos/registries.h"
 #include "model/generate/talos/talosdocument.h"
 #include "model/generate/talos/volumedocuments.h"
 
@@ -80,15 +81,6 @@ YamlValue featuresSection(const TalosContract &contract)
     return features;
 }
 
-YamlValue registriesSection(const TalosSettings &settings)
-{
-    YamlValue mirrors = YamlValue::mapping();
-    for (auto it = settings.registryMirrors.cbegin(); it != settings.registryMirrors.cend(); ++it) {
-        mirrors.insert(it.key(), YamlValue::mapping({{u"endpoints"_s, textSequence(it.value())}}));
-    }
-    return YamlValue::mapping({{u"mirrors"_s, std::move(mirrors)}});
-}
-
 YamlValue kernelSection(const TalosSettings &settings)
 {
     YamlValue modules = YamlValue::sequence();
@@ -115,8 +107,8 @@ YamlValue machineSection(
             machine.insert(u"time"_s,
                 YamlValue::mapping({{u"servers"_s, textSequence(settings.timeServers)}}));
         }
-        if (!settings.registryMirrors.isEmpty()) {
-            machine.insert(u"registries"_s, registriesSection(settings));
+        if (YamlValue registries = registriesSection(settings); !registries.entries().isEmpty()) {
+            machine.insert(u"registries"_s, std::move(registries));
         }
     } else if (contract.writesEmptyNetwork()) {
         machine.insert(u"network"_s, YamlValue::mapping());
@@ -241,7 +233,7 @@ YamlValue clusterSection(
         {u"token"_s, revealed(secrets.bootstrapToken)},
         {u"discovery"_s,
             YamlValue::mapping({
-                {u"enabled"_s, true},
+                {u"enabled"_s, !settings.isOffline},
                 {u"registries"_s,
                     YamlValue::mapping({
                         {u"kubernetes"_s, YamlValue::mapping({{u"disabled"_s, true}})},

@@ -29,7 +29,8 @@ Result<QList<GeneratedFile>> generateTalos(const Castle &castle,
     }
     QList<IpAddress> endpoints;
     for (const Machine &machine : machinesOf(castle)) {
-        auto config = generateMachineConfig(castle, machine, *contract, secrets, options.extraSans);
+        auto config = generateMachineConfig(
+            castle, machine, *contract, secrets, options.extraSans, options.logins);
         if (!config) {
             return std::unexpected(std::move(config).error());
         }

@@ -4,6 +4,7 @@
 
 #include "model/castle/castle.h"
 #include "model/generate/generatedfile.h"
+#include "model/generate/talos/talossettings.h"
 #include "model/secrets/secretsbundle.h"
 
 namespace castello {
@@ -12,6 +13,7 @@ struct TalosOptions
 {
     /// Further names and addresses of every certificate, for example 127.0.0.1 for the lab.
     QStringList extraSans;
+    RegistryLogins logins {};
 };
 
 /// Everything that Talos reads: `talos/schematic.yaml`, `talos/machines/NAME.yaml` for each machine

@@ -246,6 +246,9 @@ QList<YamlValue> machineDocuments(
             {{u"clusterID"_s, secrets.clusterId},
                 {u"clusterSecret"_s, revealed(secrets.clusterSecret)}}),
     };
+    if (settings.isOffline) {
+        documents.removeFirst(); // the discovery service
+    }
     if (!settings.installSlot.match.isEmpty() || !settings.installDisk.isEmpty()) {
         documents.append(installDocument(settings));
     }
@@ -259,7 +262,8 @@ QList<YamlValue> machineDocuments(
     documents += systemVolumes(settings, contract);
     documents += {
         documentWith(u"FilesystemTrimConfig"_s, {{u"interval"_s, u"168h0m0s"_s}}),
-        documentWith(u"SecurityProfileConfig"_s, {{u"workloadIsolation"_s, true}}),
+        documentWith(
+            u"SecurityProfileConfig"_s, {{u"workloadIsolation"_s, settings.isolatesWorkloads}}),
     };
     return documents;
 }

@@ -2,14 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/talos/machineconfig.h"
 
-#include "model/castle/talosrelease.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/classicconfig.h"
 #include "model/generate/talos/kubedocuments.h"
 #include "model/generate/talos/networkdocuments.h"
+#include "model/generate/talos/registries.h"
 #include "model/generate/talos/talosdocument.h"
 #include "model/generate/talos/talospatch.h"
 #include "model/generate/talos/volumedocuments.h"
+#include "model/versions/talosrelease.h"
 #include "model/yaml/yamlemitter.h"
 
 #include <QCoreApplication>
@@ -39,21 +40,6 @@ Result<void> checkVersions(const Versions &versions, const TalosContract &contra
     return {};
 }
 
-QList<YamlValue> mirrorDocuments(const TalosSettings &settings)
-{
-    QList<YamlValue> documents;
-    for (auto it = settings.registryMirrors.cbegin(); it != settings.registryMirrors.cend(); ++it) {
-        YamlValue endpoints = YamlValue::sequence();
-        for (const QString &url : it.value()) {
-            endpoints.append(YamlValue::mapping({{u"url"_s, url}}));
-        }
-        YamlValue document = talosDocument(u"RegistryMirrorConfig"_s, it.key());
-        document.insert(u"endpoints"_s, std::move(endpoints));
-        documents.append(std::move(document));
-    }
-    return documents;
-}
-
 } // namespace
 
 QList<YamlValue> machineConfigDocuments(
@@ -71,7 +57,7 @@ QList<YamlValue> machineConfigDocuments(
     }
     if (contract.hasNetworkDocuments()) {
         documents.append(networkDocuments(settings, contract));
-        documents.append(mirrorDocuments(settings));
+        documents.append(registryDocuments(settings));
     }
     if (contract.hasUserVolumes()) {
         documents.append(volumeDocuments(settings, contract));
@@ -86,13 +72,19 @@ Result<GeneratedFile> generateMachineConfig(const Castle &castle,
     const Machine &machine,
     const TalosContract &contract,
     const SecretsBundle &secrets,
-    const QStringList &extraSans)
+    const QStringList &extraSans,
+    const RegistryLogins &logins)
 {
     if (const auto checked = checkVersions(castle.versions, contract); !checked) {
         return std::unexpected(checked.error());
     }
-    QList<YamlValue> documents
-        = machineConfigDocuments(talosSettings(castle, machine, extraSans), secrets, contract);
+    TalosSettings settings = talosSettings(castle, machine, extraSans);
+    settings.registryLogins = logins;
+    if (logins.contains(u"docker.io"_s)) { // looked up by the host that is really asked
+        settings.registryLogins.insert(
+            u"registry-1.docker.io"_s, settings.registryLogins.take(u"docker.io"_s));
+    }
+    QList<YamlValue> documents = machineConfigDocuments(settings, secrets, contract);
     for (const TalosPatch &patch : machine.patches) {
         documents = patchedDocuments(std::move(documents), patch.documents);
     }

@@ -24,6 +24,7 @@ namespace castello {
     const Machine &machine,
     const TalosContract &contract,
     const SecretsBundle &secrets,
-    const QStringList &extraSans = {});
+    const QStringList &extraSans = {},
+    const RegistryLogins &logins = {});
 
 } // namespace castello

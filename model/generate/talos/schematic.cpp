@@ -43,9 +43,7 @@ YamlValue metaOf(const QList<Schematic::MetaValue> &meta)
 YamlValue secureBootOf(const Schematic &schematic)
 {
     YamlValue value = YamlValue::mapping();
-    if (schematic.enrollSecureBootKeys) {
-        value.insert(u"enrollKeys"_s, true);
-    }
+    insertText(value, u"enrollKeys"_s, schematic.enrollSecureBootKeys);
     if (schematic.includeWellKnownCertificates) {
         value.insert(u"includeWellKnownCertificates"_s, true);
     }
@@ -69,7 +67,7 @@ YamlValue customizationOf(const Schematic &schematic)
             YamlValue::mapping({{u"officialExtensions"_s, textSequence(sorted)}}));
     }
     insertText(value, u"bootloader"_s, schematic.bootloader);
-    if (schematic.enrollSecureBootKeys || schematic.includeWellKnownCertificates) {
+    if (!schematic.enrollSecureBootKeys.isEmpty() || schematic.includeWellKnownCertificates) {
         value.insert(u"secureboot"_s, secureBootOf(schematic));
     }
     if (schematic.sectorSize > 0) {
@@ -111,8 +109,12 @@ QString schematicId(const Schematic &schematic)
 
 QString installerImage(const Castle &castle, const TalosPlatform &platform)
 {
-    return u"%1/%2-installer/%3:%4"_s.arg(
-        kFactory, platform.name, schematicId(schematicOf(castle, platform)), castle.versions.talos);
+    return u"%1/%2-installer/%3:%4"_s.arg(castle.sources.imageFactory.isEmpty()
+            ? QString(kFactory)
+            : serverOf(castle.sources.imageFactory),
+        platform.name,
+        schematicId(schematicOf(castle, platform)),
+        castle.versions.talos);
 }
 
 } // namespace castello

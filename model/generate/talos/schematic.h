@@ -36,7 +36,7 @@ struct Schematic
     QList<MetaValue> meta;
     QStringList officialExtensions; ///< written sorted, as the factory's own page does
     QString bootloader;
-    bool enrollSecureBootKeys = false;
+    QString enrollSecureBootKeys; ///< `if-safe`, `force` …
     bool includeWellKnownCertificates = false;
     int sectorSize = 0; ///< of the disk image; 0 = the factory's default
     friend bool operator==(const Schematic &, const Schematic &) = default;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/talos/taloscontract.h"
 
-#include "model/castle/talosrelease.h"
+#include "model/versions/talosrelease.h"
 
 #include <QCoreApplication>
 

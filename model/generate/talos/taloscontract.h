@@ -39,6 +39,8 @@ public:
     [[nodiscard]] bool writesEmptyNetwork() const { return m_minor <= 12; }
     /// Programs may not be run from the volume for data, nor devices opened there.
     [[nodiscard]] bool securesVolumes() const { return m_minor >= 14; }
+    /// Pods can be kept from the machine's own processes.
+    [[nodiscard]] bool isolatesWorkloads() const { return m_minor >= 14; }
     /// Everything about Kubernetes has documents of its own; the kubelet can then no longer be
     /// given extra mounts.
     [[nodiscard]] bool hasKubernetesDocuments() const { return m_minor >= 14; }

@@ -5,6 +5,7 @@
 #include "model/castle/castle.h"
 #include "model/net/macaddress.h"
 #include "model/providers/talosplatform.h"
+#include "model/secrets/secret.h"
 
 #include <QMap>
 #include <QStringList>
@@ -50,6 +51,9 @@ struct KubeletMount
     friend bool operator==(const KubeletMount &, const KubeletMount &) = default;
 };
 
+/// `HOST[:PORT]` → `USER:PASSWORD`
+using RegistryLogins = QMap<QString, Secret>;
+
 struct TalosSettings
 {
     MachineRole role = MachineRole::ControlPlane;
@@ -91,6 +95,10 @@ struct TalosSettings
     QMap<QString, QString> sysctls;
     QStringList kernelModules;
     QMap<QString, QStringList> registryMirrors; ///< registry → URLs that are asked instead
+    QMap<QString, QByteArray> registryAuthorities; ///< `HOST[:PORT]` → PEM
+    RegistryLogins registryLogins;
+    bool isOffline = false; ///< as Sources::isOffline
+    bool isolatesWorkloads = true; ///< where the contract can
 
     // Installing from the ISO
     QString installDisk; ///< its device; goes before the slot

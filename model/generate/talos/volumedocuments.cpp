@@ -37,7 +37,8 @@ YamlValue diskVolume(const VolumeSettings &volume, const TalosSettings &settings
     document.insert(u"provisioning"_s,
         YamlValue::mapping({
             {u"diskSelector"_s, YamlValue::mapping({{u"match"_s, diskSelector(volume)}})},
-            {u"minSize"_s, u"1GiB"_s},
+            // The partition table takes room too. Source: Talos block/internal/volumes/disk.go.
+            {u"minSize"_s, volume.size < Mebibytes::fromGibibytes(2) ? u"512MiB"_s : u"1GiB"_s},
             {u"grow"_s, true},
         }));
     document.insert(u"filesystem"_s, YamlValue::mapping({{u"type"_s, u"xfs"_s}}));

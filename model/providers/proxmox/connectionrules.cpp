@@ -16,17 +16,6 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// By its form: PEM or its base64 alone, DER inside. Whether it can be used is known when it is.
-bool isCertificate(const QString &text)
-{
-    static const QRegularExpression label(u"-----(BEGIN|END) CERTIFICATE-----"_s);
-    const QByteArray base64 = QString(text).remove(label).simplified().remove(u' ').toLatin1();
-    const auto der
-        = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
-    return der.decodingStatus == QByteArray::Base64DecodingStatus::Ok
-        && der.decoded.startsWith('\x30') && der.decoded.size() > 100;
-}
-
 quickfix::Fix addBridge(const Castle &castle, const QString &provider, const QString &network)
 {
     Castle after = castle;
@@ -60,7 +49,7 @@ void checkConnections(const Castle &castle, Findings &findings)
                 Text::tr("This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal "
                          "digits with colons"));
         }
-        if (!provider.authority.isEmpty() && !isCertificate(provider.authority)) {
+        if (!provider.authority.isEmpty() && certificatesAsPem(provider.authority).isEmpty()) {
             findings.error("provider-authority",
                 path + QStringList {u"authority"_s},
                 Text::tr("This is not a certificate; write what stands in "

@@ -212,6 +212,16 @@ public:
         return castello::canTellDisks(machine, vm);
     }
 
+    [[nodiscard]] Machine withLivingDisks(Machine machine, const ObservedVm &vm) const override
+    {
+        for (const DiskMatch &disk : matchDisks(machine, vm)) {
+            if (!disk.volume.isEmpty() && disk.isTooLarge()) {
+                machine.dataDisks[disk.volume] = disk.found;
+            }
+        }
+        return machine;
+    }
+
     void addNotes(PlanDraft &draft, const QString &provider) const override
     {
         QList<Machine> staying;

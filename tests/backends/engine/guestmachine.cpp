@@ -46,6 +46,28 @@ public:
     {
         return inspect<TalosStage>(talosresource::kMachineStatus, u"machine"_s, toTalosStage, stop);
     }
+    Async<QList<Trouble>> troubles(std::stop_token stop) const override
+    {
+        return ask<QList<Trouble>>(
+            MachineMethod::ServiceList,
+            Effect::Reads,
+            u"ServiceList"_s,
+            [](GuestPark &, const lab::TalosMachine &machine) {
+                QList<Trouble> troubles;
+                for (const lab::ServiceState &service : lab::services(machine)) {
+                    if (service.state != u"Running"
+                        || !(service.isHealthy || service.isHealthUnknown)) {
+                        troubles.append({service.id, service.state, service.lastEvent});
+                    }
+                }
+                for (const lab::GuestTrouble &pod : machine.staticPodTroubles()) {
+                    troubles.append({pod.part, pod.state, pod.words});
+                }
+                return troubles;
+            },
+            stop);
+    }
+
     Async<QString> bootId(std::stop_token stop) const override
     {
         return ask<QString>(
@@ -94,15 +116,16 @@ public:
     Async<AppliedConfig> applyConfiguration(
         Secret config, ApplyTime when, std::stop_token stop) const override
     {
-        return ask<AppliedConfig>(
+        return withRestartAsAnswer(ask<AppliedConfig>(
             MachineMethod::ApplyConfiguration,
-            when == ApplyTime::Never ? Effect::Reads : Effect::Changes,
-            when == ApplyTime::Never ? u"ApplyConfiguration, dry run"_s : u"ApplyConfiguration"_s,
+            isDryRun(when) ? Effect::Reads : Effect::Changes,
+            isDryRun(when) ? u"ApplyConfiguration, dry run"_s : u"ApplyConfiguration"_s,
             [config, when](GuestPark &, lab::TalosMachine &machine) {
-                const auto mode
-                    = when == ApplyTime::NextStart ? lab::ApplyMode::Staged : lab::ApplyMode::Auto;
+                const auto mode = when == ApplyTime::NextStart ? lab::ApplyMode::Staged
+                    : when == ApplyTime::Never                 ? lab::ApplyMode::Try
+                                                               : lab::ApplyMode::Auto;
                 return lab::applyConfiguration(
-                    machine, config.reveal().toByteArray(), mode, when == ApplyTime::Never)
+                    machine, config.reveal().toByteArray(), mode, isDryRun(when))
                     .transform([](const lab::ApplyOutcome &outcome) {
                         const ConfigDifference difference = readConfigDifference(outcome.details);
                         return AppliedConfig {AppliedConfig::Mode(outcome.mode),
@@ -111,7 +134,7 @@ public:
                             difference.keys};
                     });
             },
-            stop);
+            stop));
     }
     Async<BootstrapOutcome> bootstrap(std::stop_token stop) const override
     {

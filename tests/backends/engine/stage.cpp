@@ -125,8 +125,16 @@ std::shared_ptr<Site> Stage::open()
     const auto wire = std::make_shared<GuestWire>(
         GuestWire {universe.scheduler, universe.guests, passes, tells});
     site->network = std::make_shared<GuestNetwork>(wire);
-    site->factory.emplace(ImageFactory::defaultUrl(),
-        std::make_shared<const FactoryTransport>(
+    const auto serve = [this](const QUrl &url, const FactoryTransport::Handler &handler) {
+        return std::make_shared<const FactoryTransport>([=, this](const lab::ApiRequest &request) {
+            return !reaches || reaches(url) ? handler(request) : lab::bareResponse(503, "refused");
+        });
+    };
+    const Sources &sources = castle.sources;
+    const QUrl factory
+        = sources.imageFactory.isEmpty() ? ImageFactory::defaultUrl() : QUrl(sources.imageFactory);
+    site->factory.emplace(factory,
+        serve(factory,
             [this](const lab::ApiRequest &request) { return universe.factory.handle(request); }),
         std::make_shared<const DirectAddressMap>());
     if (const auto &kept = castle.gitops.infrastructure) {
@@ -142,8 +150,10 @@ std::shared_ptr<Site> Stage::open()
                 workloads.branch,
                 {}}};
         site->fluxFolder = m_folder.filePath(u"flux"_s);
-        site->fluxReleases.emplace(QUrl(u"https://releases/flux"_s),
-            std::make_shared<const FactoryTransport>(lab::serveFluxRelease),
+        const QUrl releases(
+            sources.fluxReleases.isEmpty() ? u"https://github.com/flux"_s : sources.fluxReleases);
+        site->fluxReleases.emplace(releases,
+            serve(releases, lab::serveFluxRelease),
             std::make_shared<const DirectAddressMap>());
     }
     connect(site, *wire);

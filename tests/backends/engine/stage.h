@@ -53,6 +53,8 @@ public:
     std::function<Fate(const QString &)> fate;
     /// Told of a call right before it is carried out; may be none.
     std::function<void(const QString &)> arrived;
+    /// Whether this computer reaches an Image Factory, or releases of Flux; may be none.
+    std::function<bool(const QUrl &)> reaches;
 
     /// The application, newly started: knows what lies in the folder and nothing else.
     [[nodiscard]] std::shared_ptr<Site> open();

@@ -26,7 +26,7 @@ private Q_SLOTS:
     void initTestCase();
     void asksARunningMachine();
     void asksAMachineInMaintenance();
-    void sendsTheConfigInModeAuto();
+    void sendsTheConfigInTheModeOfItsTime();
     void bootstrapOutcome_data();
     void bootstrapOutcome();
     void tellsTheMachinesOwnWords();
@@ -193,7 +193,7 @@ void TestTalosClient::asksAMachineInMaintenance()
         *stage, (TalosStage {TalosStage::Stage::Maintenance, false, {u"network: no address"_s}}));
 }
 
-void TestTalosClient::sendsTheConfigInModeAuto()
+void TestTalosClient::sendsTheConfigInTheModeOfItsTime()
 {
     QByteArray sent;
     const ScriptedGrpcServer server(
@@ -208,14 +208,18 @@ void TestTalosClient::sendsTheConfigInModeAuto()
         });
     const auto client = clientOf(server.port(), TalosMaintenance());
     using Mode = machine::ApplyConfigurationRequest::Mode;
-    for (const ApplyTime when : {ApplyTime::Never, ApplyTime::Now, ApplyTime::NextStart}) {
+    for (const ApplyTime when :
+        {ApplyTime::Never, ApplyTime::Now, ApplyTime::Soon, ApplyTime::NextStart}) {
         const auto applied = await(client.applyConfiguration(Secret("machine: {}"_ba), when, {}));
         QVERIFY(applied);
         QCOMPARE(*applied, (AppliedConfig {AppliedConfig::Mode::Reboot, {u"careful"_s}}));
         const auto request = messageOf<machine::ApplyConfigurationRequest>(sent);
         QCOMPARE(request.data(), "machine: {}"_ba);
-        QCOMPARE(request.mode(), when == ApplyTime::NextStart ? Mode::STAGED : Mode::AUTO);
-        QCOMPARE(request.dryRun(), when == ApplyTime::Never);
+        QCOMPARE(request.mode(),
+            when == ApplyTime::NextStart   ? Mode::STAGED
+                : when == ApplyTime::Never ? Mode::TRY
+                                           : Mode::AUTO);
+        QCOMPARE(request.dryRun(), when == ApplyTime::Never || when == ApplyTime::Soon);
     }
 }
 

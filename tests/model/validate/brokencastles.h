@@ -504,6 +504,54 @@ inline QList<BrokenCastle> brokenCastles()
         u"certificate-challenge"_s,
         u"components.certManager = {email: me@tazlab.net, challenge: cloudflare}"_s,
         u"components.certManager.dnsCredentials"_s);
+    row("a Flux that refuses our releases",
+        u"version-unusable"_s,
+        u"versions.flux = v2.6.4"_s,
+        u"versions.flux"_s);
+    row("the Talos that breaks iSCSI",
+        u"version-advisory"_s,
+        u"versions.talos = v1.13.8"_s,
+        u"versions.talos"_s);
+    row("Longhorn on an old Kubernetes",
+        u"version-needs-kubernetes"_s,
+        u"versions.kubernetes = v1.33.6"_s,
+        u"versions.longhorn"_s);
+    row("Longhorn and isolation",
+        u"workload-isolation"_s,
+        u"versions.talos = v1.14.0\nversions.contract = v1.14"_s,
+        u"versions.contract"_s);
+    row("an old field beside its document",
+        u"patch-old-field"_s,
+        u"versions.talos = v1.14.0\nversions.contract = v1.14\ncomponents = {}\ncluster.patches = [{machine: {install: {disk: /dev/sda}}}]"_s,
+        u"cluster.patches.0.machine.install"_s);
+    row("one machine's old host name",
+        u"patch-old-field"_s,
+        u"groups.worker.machines = {worker-2: {patches: [{machine: {network: {hostname: a}}}]}}"_s,
+        u"groups.worker.machines.worker-2.patches.0.machine.network.hostname"_s);
+    row("the Talos API for workers' pods",
+        u"patch-for-control-planes"_s,
+        u"cluster.patches = [{apiVersion: v1alpha1, kind: KubeTalosAPIAccessConfig}]"_s,
+        u"cluster.patches"_s);
+    row("a factory without TLS",
+        u"source-form"_s,
+        u"sources.imageFactory = 'http://factory.lan'"_s,
+        u"sources.imageFactory"_s);
+    row("another secret as a login",
+        u"source-form"_s,
+        u"sources.credentials.harbor = proxmox"_s,
+        u"sources.credentials.harbor"_s);
+    row("a command in a chart",
+        u"source-form"_s,
+        u"sources.charts.cilium = 'oci://a/b; reboot'"_s,
+        u"sources.charts.cilium"_s);
+    row("offline and no more",
+        u"offline-incomplete"_s,
+        u"sources.offline = true"_s,
+        u"sources.offline"_s);
+    row("Longhorn's old mount",
+        u"patch-longhorn-mount"_s,
+        u"cluster.patches = [{machine: {kubelet: {extraMounts: [{source: /var/lib/longhorn}]}}}]"_s,
+        u"cluster.patches.0"_s);
     return castles;
 }
 

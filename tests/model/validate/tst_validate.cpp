@@ -1,13 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/castlereader.h"
+#include "model/validate/clearsecrets.h"
 #include "model/validate/obstacles.h"
 #include "model/validate/rulecatalogue.h"
 #include "model/validate/validate.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/model/validate/brokencastles.h"
+#include "tests/support/castlebuilder.h"
 #include "tests/support/sample.h"
+#include "tests/support/says.h"
 
 #include <QSet>
 #include <QTest>
@@ -57,6 +60,29 @@ private Q_SLOTS:
     void roomForMoreMachinesMayHoldAServer();
     void aDestroyNeedsLess();
     void showsNoRecipientThatMayBeAnIdentity();
+
+    void namesAFreeRangeForServices()
+    {
+        Castle castle = test::CastleBuilder().castle();
+        castle.networks[u"storage"_s].cidr = *Cidr::parse(u"10.100.0.0/24");
+        const auto findings = validate(castle);
+        CASTELLO_SAYS(std::ranges::find(findings, u"subnets-overlap"_s, &Diagnostic::rule)->detail,
+            u"by default, and it reaches to 10.111.255.255. 10.96.0.0/16 is free");
+    }
+
+    void takesSecretsOutOfOthersWords()
+    {
+        for (const QString &text : {u"AGE-SECRET-KEY-PQ-1CANARY"_s,
+                 u"a --token=CANARY b"_s,
+                 u"https://a:CANARY@b"_s,
+                 u"Authorization: Basic CANARY"_s,
+                 u"{\"password\":\"CANARY\"}"_s,
+                 u"key: LS0tLS1CRUdJTiCANARY"_s,
+                 u"-----BEGIN EC PRIVATE KEY-----\nCANARY"_s}) {
+            const QString clean = withoutClearSecrets(u"kept\n"_s + text);
+            QVERIFY2(clean.startsWith(u"kept") && !clean.contains(u"CANARY"), qPrintable(clean));
+        }
+    }
 
 private:
     QSet<QString> m_testedRules;

@@ -129,4 +129,28 @@ Async<int> imagesPrune(Arguments arguments, const Console *console, std::stop_to
     co_return 0;
 }
 
+Async<int> imagesAdd(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(clusters, clustersOf(arguments, console, stop));
+    const HttpFile file {arguments.positional.value(1), {}};
+    QJsonArray list;
+    for (const ProxmoxPointer &cluster : std::as_const(clusters)) {
+        CASTELLO_CO_TRY(missing, listMissingImages(cluster, stop));
+        for (const MissingImage &image : std::as_const(missing)) {
+            const QString host = image.host.toString();
+            list.append(QJsonObject {{u"host"_s, host}, {u"url"_s, image.url.toString()}});
+            console->print(Text::tr("%1 needs %2").arg(host, image.url.toString()));
+            if (!file.path.isEmpty()) {
+                console->print(Text::tr("  sending %1 as %2").arg(file.path, image.fileName));
+                CASTELLO_CO_CHECK(addCachedImage(cluster, image, file, stop));
+            }
+        }
+    }
+    console->print(file.path.isEmpty() && !list.isEmpty()
+            ? Text::tr("Fetch exactly that, then name it: castello images add FILE IMAGE")
+            : Text::tr("No image is missing."));
+    console->printJson({{file.path.isEmpty() ? u"missing"_s : u"added"_s, list}});
+    co_return 0;
+}
+
 } // namespace castello::cli

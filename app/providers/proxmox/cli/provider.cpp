@@ -89,7 +89,8 @@ Async<QList<Diagnostic>> checkProvider(Castle castle,
     view.hasPool = survey.pools.contains(provider.pool);
     console->print(Text::tr("  Proxmox VE %1, %n host(s), as %2", nullptr, int(view.hosts.size()))
             .arg(view.release.version, view.token));
-    co_return judgeProvider(key, provider, listedHosts(castle, key), view);
+    co_return judgeProvider(key, provider, listedHosts(castle, key), view)
+        + judgeMachineRights(castle, key, view);
 }
 
 } // namespace
@@ -145,8 +146,12 @@ Async<int> providerCommands(Arguments arguments, const Console *console, std::st
         console->note(Text::tr("# for %1, as root on one of its hosts; the token's secret is "
                                "printed once:")
                 .arg(key));
-        const QStringList commands
-            = setupCommands(provider, listedHosts(opened->castle, key), token);
+        const QStringList commands = setupCommands(provider,
+            listedHosts(opened->castle, key),
+            token,
+            {},
+            {},
+            rightsOnCpuModels(opened->castle, key, std::nullopt));
         for (const QString &command : commands) {
             console->print(command);
         }

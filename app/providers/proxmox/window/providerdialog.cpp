@@ -237,7 +237,12 @@ void ProviderDialog::followChoice()
         ? listedHosts(m_workspace->session.castle(), key())
         : provider.hosts;
     const auto server = m_survey ? m_survey->view.capabilities() : ProxmoxCapabilities();
-    m_login->setCommands(setupCommands(provider, hosts, m_login->name(), server));
+    m_login->setCommands(setupCommands(provider,
+        hosts,
+        m_login->name(),
+        server,
+        m_survey ? vnetZones(m_survey->view) : VnetZones(),
+        rightsOnCpuModels(m_workspace->session.castle(), key(), server)));
     if (m_survey) {
         m_verdict->judge(key(), provider, *m_survey);
     }

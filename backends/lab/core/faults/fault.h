@@ -21,6 +21,7 @@ enum class FaultKind {
     FullStorage, ///< nothing may be allocated for a while
     Slow, ///< takes longer by a while
     WorkerDeath, ///< the task ends with `unexpected status`
+    Says, ///< fails with given words; nothing is done
 };
 
 /// On which side of what the request or the task does.
@@ -34,6 +35,8 @@ struct Fault
     std::chrono::milliseconds duration {30'000};
     bool leavesHalfMade = false; ///< a worker that dies clears nothing up
     QString storage; ///< that is full; empty = every one
+    QString words {};
+    int status = 500; ///< with which a request says them
 };
 
 /// When a fault comes: at the nth request or task of its kind, counted from when the script began.

@@ -29,6 +29,7 @@ constexpr std::array kKinds {
     Name<FaultKind> {u"stolen-vmid", FaultKind::StolenVmid},
     Name<FaultKind> {u"no-quorum", FaultKind::NoQuorum},
     Name<FaultKind> {u"full-storage", FaultKind::FullStorage},
+    Name<FaultKind> {u"says", FaultKind::Says},
     Name<FaultKind> {u"slow", FaultKind::Slow},
     Name<FaultKind> {u"worker-death", FaultKind::WorkerDeath},
 };
@@ -44,7 +45,7 @@ bool mayHitRequest(FaultKind kind)
 
 bool mayHitTask(FaultKind kind)
 {
-    return kind == FaultKind::LockTimeout || kind == FaultKind::NoQuorum
+    return kind == FaultKind::LockTimeout || kind == FaultKind::Says || kind == FaultKind::NoQuorum
         || kind == FaultKind::FullStorage || kind == FaultKind::Slow
         || kind == FaultKind::WorkerDeath;
 }
@@ -113,6 +114,14 @@ constexpr std::array kRuleFields {
         [](const Cursor &cursor, FaultRule &rule) {
             return read(cursor, rule.fault.leavesHalfMade);
         }},
+    Field<FaultRule> {u"words",
+        Presence::Optional,
+        [](const Cursor &cursor, FaultRule &rule) { return read(cursor, rule.fault.words); }},
+    Field<FaultRule> {u"status",
+        Presence::Optional,
+        [](const Cursor &cursor, FaultRule &rule) {
+            return readInteger(cursor, 400, 599, rule.fault.status);
+        }},
     Field<FaultRule> {u"storage",
         Presence::Optional,
         [](const Cursor &cursor, FaultRule &rule) { return read(cursor, rule.fault.storage); }},
@@ -128,6 +137,8 @@ void checkTogether(const Cursor &cursor, const FaultRule &rule)
         cursor.reportKey(u"target"_s, u"this fault hits a task, not a request"_s);
     } else if (hasTask && !mayHitTask(rule.fault.kind)) {
         cursor.reportKey(u"target"_s, u"this fault hits a request, not a task"_s);
+    } else if (rule.fault.kind == FaultKind::Says && rule.fault.words.isEmpty()) {
+        cursor.reportKey(u"words"_s, u"this fault needs \"words\""_s);
     } else if (rule.fault.when == FaultMoment::After && !hasAfter(rule.fault.kind)) {
         cursor.reportKey(u"when"_s, u"this fault comes before anything is done"_s);
     }

@@ -101,6 +101,9 @@ void passFaulty(World &world,
     case FaultKind::LockTimeout:
         answerLater(timing::kLockWait, lockTimeout(request));
         return;
+    case FaultKind::Says:
+        respond(errorResponse(fault.status, fault.words));
+        return;
     case FaultKind::Refused:
         answerLater(timing::kLateRefusal, bareResponse(401, "Authentication failed!"));
         return;

@@ -58,6 +58,8 @@ Work faulty(World &world, const Task &task, const Fault &fault, Work work)
     switch (fault.kind) {
     case FaultKind::LockTimeout:
         return failing(scheduler, lockWait(task), lockText(task), std::move(work));
+    case FaultKind::Says:
+        return failing(scheduler, {}, fault.words, std::move(work));
     case FaultKind::NoQuorum:
         loseQuorum(world, fault);
         return failing(scheduler, {}, noQuorumText(), std::move(work));

@@ -148,11 +148,23 @@ void tasks(ApiCall &call)
     call.respond(dataResponse(list));
 }
 
+/// Source: pve-manager 9.2 PVE::API2::Cluster get_options.
 void options(ApiCall &call)
 {
-    call.respond(dataResponse(QJsonObject {{u"mac_prefix"_s, u"BC:24:11"_s},
-        {u"description"_s, QString()},
-        {u"allowed-tags"_s, QJsonArray()}}));
+    const World &world = *call.world;
+    const QJsonArray allowed
+        = QJsonArray::fromStringList(world.allowedTags.value_or(QStringList()));
+    QJsonObject all {{u"mac_prefix"_s, u"BC:24:11"_s}, {u"description"_s, QString()}};
+    if (world.allowedTags) {
+        all[u"user-tag-access"]
+            = QJsonObject {{u"user-allow"_s, u"list"_s}, {u"user-allow-list"_s, allowed}};
+    }
+    if (!world.registeredTags.isEmpty()) {
+        all[u"registered-tags"] = QJsonArray::fromStringList(world.registeredTags);
+    }
+    QJsonObject told = call.may(u"/"_s, u"Sys.Audit"_s) ? all : QJsonObject();
+    told[u"allowed-tags"] = allowed;
+    call.respond(dataResponse(told));
 }
 
 void vnets(ApiCall &call)

@@ -174,7 +174,9 @@ void PveApi::answer(const ApiRequest &request, const ApiResponder &respond)
             timing::kLateRefusal, [respond, reason] { respond(bareResponse(401, reason)); });
         return;
     }
-    if (found.endpoint == nullptr) {
+    // Before 8.1 the package for SDN is only suggested. Source: pve-manager 8.0.3 debian/control.
+    if (found.endpoint == nullptr
+        || (path.contains("cluster/sdn") && !m_world.release.isAtLeast(8, 1))) {
         respond(errorResponse(501,
             u"Method '%1 %2' not implemented"_s.arg(QString::fromLatin1(request.method),
                 QString::fromUtf8(QByteArray::fromPercentEncoding(path)))));

@@ -11,6 +11,35 @@ namespace castello::lab {
 
 using namespace Qt::StringLiterals;
 
+/// Rights that depend on a value which the VM has not yet.
+/// Source: pve-guest-common assert_tag_permissions, qemu-server 8.3 and 9.2 check_cpu_model_access.
+static std::optional<ApiResponse> refuseValue(
+    const ApiCall &call, int vmid, const QString &key, const QString &value)
+{
+    World &world = *call.world;
+    const Vm *vm = world.findVm(call.host(), vmid);
+    const QString before = vm ? vm->config.value(key) : QString();
+    if (key == u"tags" && !call.may(u"/"_s, u"Sys.Modify"_s)) {
+        for (const QString &tag : value.split(u';', Qt::SkipEmptyParts)) {
+            const bool isBarred = (world.allowedTags && !world.allowedTags->contains(tag))
+                || world.registeredTags.contains(tag);
+            if (isBarred && !before.split(u';').contains(tag)) {
+                return refusal(u"/"_s, u"Sys.Modify for modifying tag '%1'"_s.arg(tag));
+            }
+        }
+    }
+    const QString model = value.section(u',', 0, 0);
+    if (key == u"cpu" && model.startsWith(u"custom-") && model != before.section(u',', 0, 0)) {
+        const auto [path, privilege] = world.release.isAtLeast(9, 2)
+            ? std::pair(u"/mapping/cpu/"_s + model.section(u'-', 1), u"Mapping.Use"_s)
+            : std::pair(u"/nodes"_s, u"Sys.Audit"_s);
+        if (!call.may(path, privilege)) {
+            return refusal(path, privilege);
+        }
+    }
+    return std::nullopt;
+}
+
 Vm *vmOf(ApiCall &call)
 {
     Vm *vm = call.world->findVm(call.host(), call.vmid());
@@ -60,6 +89,9 @@ std::optional<ApiResponse> refuseConfig(
         const bool mayByPool = !pool.isEmpty() && call.may(u"/pool/"_s + pool, privilege);
         if (!isLater && !mayByPool && !call.may(path, privilege)) {
             return refusal(path, privilege);
+        }
+        if (auto refused = refuseValue(call, vmid, key, value)) {
+            return refused;
         }
         const QString bridge = PropertyString::parse(value).values.value(u"bridge"_s);
         const QString zone = call.world->networkPath(bridge);

@@ -33,6 +33,15 @@ constexpr std::array kMoves {
         u"UnattendedInstallConfig", u"provisioning.diskSelector", u"machine.install.diskSelector"},
 };
 
+/// Refused whatever they hold. Source: Talos v1.14.0-rc.1, V1Alpha1ConflictValidate of each kind.
+constexpr auto kWholeSections = std::to_array<std::pair<QStringView, QStringView>>({
+    {u"UnattendedInstallConfig", u"machine.install"},
+    {u"KubeletConfig", u"machine.kubelet"},
+    {u"KubeAPIServerConfig", u"cluster.apiServer"},
+    {u"KubeNetworkConfig", u"cluster.network"},
+    {u"KubeProxyConfig", u"cluster.proxy"},
+});
+
 constexpr std::array kOnControlPlanesOnly {
     QStringView(u"KubeAPIServerConfig"),
     QStringView(u"KubeAdmissionControlConfig"),
@@ -47,6 +56,7 @@ constexpr std::array kOnControlPlanesOnly {
     QStringView(u"KubeProxyConfig"),
     QStringView(u"KubeSchedulerConfig"),
     QStringView(u"KubeServiceAccountConfig"),
+    QStringView(u"KubeTalosAPIAccessConfig"),
 };
 
 const YamlValue *at(const YamlValue &value, QStringView path)
@@ -99,6 +109,12 @@ YamlValue inClassicForm(YamlValue main, const QList<YamlValue> &documents, QStri
         return std::ranges::any_of(
             documents, [kind](const YamlValue &document) { return kindOf(document) == kind; });
     };
+    for (const auto &[kind, section] : kWholeSections) {
+        if (has(kind) && at(main, section)) {
+            problems.append(
+                u"%1: .%2 is set already in the v1alpha1 document"_s.arg(kind, section));
+        }
+    }
     for (const YamlValue &document : documents) {
         const QString kind = kindOf(document);
         if (isWorker && std::ranges::contains(kOnControlPlanesOnly, QStringView(kind))) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/config/documentkinds.h"
 
-#include "model/castle/talosrelease.h"
+#include "model/versions/talosrelease.h"
 
 #include <QHash>
 

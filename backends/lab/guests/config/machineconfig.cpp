@@ -85,6 +85,7 @@ CallResult<MachineConfig> Reader::read(const QList<YamlValue> &documents, const 
         }
     }
     m_config.text = Secret(text);
+    m_config.pulls = readPullSettings(documents);
     return m_config;
 }
 
@@ -317,6 +318,14 @@ void Reader::readUserVolume(const YamlValue &document)
         } else {
             volume.atMost = bytes - excluded;
         }
+    }
+    // The partition table takes 67 sectors. Source: Talos v1.13.9 block/internal/volumes/disk.go.
+    static const QRegularExpression least(uR"(\A(\d{1,7})([MG])iB\z)"_s);
+    const auto minSize = least.match(textAt(document, u"provisioning", u"minSize"));
+    if (minSize.hasMatch()) {
+        volume.atLeast = std::max(volume.atLeast,
+            (minSize.captured(1).toLongLong() << (minSize.captured(2) == u"M" ? 20 : 30))
+                + 67LL * 512);
     }
     m_config.userVolumes.append(volume);
 }

@@ -4,6 +4,7 @@
 
 #include "backends/lab/core/guest.h"
 #include "backends/lab/guests/callresult.h"
+#include "backends/lab/guests/config/pullsettings.h"
 #include "backends/lab/guests/podnetwork.h"
 #include "model/secrets/secretsbundle.h"
 #include "model/yaml/yamlvalue.h"
@@ -69,6 +70,7 @@ struct MachineConfig
     QList<UserVolume> userVolumes;
     QMap<QString, QString> labels; ///< of its Kubernetes node
     bool hasEncryptedDisk = false; ///< the system disk, where data is
+    PullSettings pulls;
     YamlValue startSettings; ///< what of `machine` is read only when the machine starts
 
     /// The address that the configuration gives to a card of this hardware, if any.

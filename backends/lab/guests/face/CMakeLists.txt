@@ -27,7 +27,6 @@ target_link_libraries(castello_lab_talos_proto PUBLIC castello_grpc_server)
 
 castello_add_library(castello_lab_guests_face)
 target_sources(castello_lab_guests_face PRIVATE
-    archive.cpp
     callqueue.cpp
     clientroles.cpp
     guestface.cpp
@@ -46,4 +45,4 @@ target_sources(castello_lab_guests_face PRIVATE
     talosserver.cpp)
 target_link_libraries(castello_lab_guests_face
     PUBLIC castello_lab_guests
-    PRIVATE castello_lab_http castello_lab_talos_proto castello_secrets OpenSSL::Crypto)
+    PRIVATE castello_archive castello_lab_http castello_lab_talos_proto castello_secrets OpenSSL::Crypto)

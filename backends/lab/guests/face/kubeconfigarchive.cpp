@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/kubeconfigarchive.h"
 
-#include "backends/lab/guests/face/archive.h"
+#include "backends/archive/targz.h"
 #include "backends/lab/guests/talosmachine.h"
 #include "backends/secrets/pki/pki.h"
 #include "model/generate/talos/talosconfig.h"
@@ -29,7 +29,7 @@ CallResult<Secret> kubeconfigArchive(const TalosMachine &machine)
     }
     const GeneratedFile file = generateKubeconfig(
         config.clusterName, config.endpoint, config.kubernetesAuthority.certificate, *admin);
-    return Secret(tarGzOf("kubeconfig", file.content));
+    return Secret(tarGzOf({{"kubeconfig", file.content}}));
 }
 
 } // namespace castello::lab

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/machineservice.h"
 
+#include "backends/archive/targz.h"
 #include "backends/lab/guests/etcdcalls.h"
-#include "backends/lab/guests/face/archive.h"
 #include "backends/lab/guests/face/kubeconfigarchive.h"
 
 namespace castello::lab {
@@ -113,7 +113,7 @@ grpc::Status MachineService::Copy(Context context,
                       CallError {CallCode::Unknown, u"lstat: no such file or directory"_s}));
         });
     const auto archive
-        = answer.transform([](const QByteArray &database) { return tarGzOf("db", database); });
+        = answer.transform([](const QByteArray &database) { return tarGzOf({{"db", database}}); });
     return stream(context, MachineMethod::Copy, archive, writer);
 }
 
@@ -262,6 +262,17 @@ grpc::Status MachineService::List(
     });
 }
 
+grpc::Status MachineService::Logs(Context context,
+    const wire::LogsRequest *request,
+    grpc::ServerWriter<castello_lab_common::Data> *writer)
+{
+    const auto answer = m_access.call(
+        *context, MachineMethod::Logs, [&](GuestPark &, const TalosMachine &machine) {
+            return lastLogLine(machine, QString::fromStdString(request->id()));
+        });
+    return stream(context, MachineMethod::Logs, answer, writer);
+}
+
 grpc::Status MachineService::Reset(
     Context context, const wire::ResetRequest *request, wire::ResetResponse *response)
 {
@@ -285,6 +296,9 @@ grpc::Status MachineService::ServiceList(
             auto *info = message->add_services();
             info->set_id(service.id.toStdString());
             info->set_state(service.state.toStdString());
+            auto *event = info->mutable_events()->add_events();
+            event->set_state(info->state());
+            event->set_msg(service.lastEvent.toStdString());
             info->mutable_health()->set_healthy(service.isHealthy);
             info->mutable_health()->set_unknown(service.isHealthUnknown);
         }

@@ -59,6 +59,9 @@ public:
     grpc::Status List(Context context,
         const castello_lab_machine::ListRequest *request,
         grpc::ServerWriter<castello_lab_machine::FileInfo> *writer) override;
+    grpc::Status Logs(Context context,
+        const castello_lab_machine::LogsRequest *request,
+        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
     grpc::Status Reset(Context context,
         const castello_lab_machine::ResetRequest *request,
         castello_lab_machine::ResetResponse *response) override;

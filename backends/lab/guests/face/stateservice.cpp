@@ -22,6 +22,24 @@ void fill(resourcewire::Resource &to, const TalosResource &resource)
     to.mutable_spec()->set_yaml_spec(emitYaml(resource.spec, {.indent = 4}).toStdString());
 }
 
+constexpr const char *kDefinitions = "ResourceDefinitions.meta.cosi.dev";
+
+void listDefinitions(grpc::ServerWriter<resourcewire::ListResponse> *writer)
+{
+    for (const auto &[type, space] : resourceTypes().asKeyValueRange()) {
+        resourcewire::ResourceDefinitionSpec spec;
+        spec.set_resource_type(type.toStdString());
+        spec.set_display_type(type.section(u'.', 0, 0).toStdString());
+        spec.set_default_namespace(space.toStdString());
+        spec.add_all_aliases(type.section(u'.', 0, 0).toLower().toStdString());
+        resourcewire::ListResponse message;
+        fill(*message.mutable_resource(),
+            {QStringLiteral("meta"), QString::fromLatin1(kDefinitions), type.toLower(), {}});
+        message.mutable_resource()->mutable_spec()->set_proto_spec(spec.SerializeAsString());
+        writer->Write(message);
+    }
+}
+
 } // namespace
 
 grpc::Status StateService::Get(grpc::ServerContext *context,
@@ -43,6 +61,10 @@ grpc::Status StateService::List(grpc::ServerContext *context,
     const resourcewire::ListRequest *request,
     grpc::ServerWriter<resourcewire::ListResponse> *writer)
 {
+    if (request->type() == kDefinitions) {
+        listDefinitions(writer);
+        return grpc::Status::OK;
+    }
     const auto answer = m_access.call(
         *context, MachineMethod::ReadResource, [&](GuestPark &park, const TalosMachine &machine) {
             return listResources({park, machine},

@@ -6,6 +6,8 @@
 #include "backends/lab/guests/flux/longhorn.h"
 #include "backends/lab/guests/objects/conditions.h"
 
+#include <QJsonArray>
+
 #include <algorithm>
 
 namespace castello::lab {
@@ -37,6 +39,17 @@ bool hasItsAddress(const ObjectStore &objects, const QJsonObject &release)
     return type.toString() != u"LoadBalancer"
         || !objects.list(u"metallb.io/v1beta1"_s, u"IPAddressPool"_s).isEmpty()
         || !objects.list(u"cilium.io/v2"_s, u"CiliumLoadBalancerIPPool"_s).isEmpty();
+}
+
+QString chartVersionOf(const ObjectStore &objects, const QJsonObject &release)
+{
+    const QJsonObject *source = objects.find({u"source.toolkit.fluxcd.io/v1"_s,
+        u"OCIRepository"_s,
+        release[u"metadata"][u"namespace"].toString(),
+        release[u"spec"][u"chartRef"][u"name"].toString()});
+    return (source ? (*source)[u"spec"][u"ref"][u"tag"]
+                   : release[u"spec"][u"chart"][u"spec"][u"version"])
+        .toString();
 }
 
 QString chartOf(const QJsonObject &release)
@@ -102,6 +115,11 @@ void HelmController::tick(ObjectStore &objects, Scheduler::Time now)
         }
         QJsonObject status = release["status"_L1].toObject();
         status["observedGeneration"_L1] = generation;
+        if (isDone) {
+            status["history"_L1] = QJsonArray {QJsonObject {{u"chartName"_s, chart},
+                {u"chartVersion"_s, chartVersionOf(objects, release)},
+                {u"status"_s, u"deployed"_s}}};
+        }
         objects.setStatus(keyOf(release),
             withCondition(status,
                 isDone ? Condition {u"Ready"_s,

@@ -17,6 +17,7 @@ namespace castello::lab {
 [[nodiscard]] QList<TalosResource> systemInformations(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> timeStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> serviceStates(const ResourceView &view);
+[[nodiscard]] QList<TalosResource> staticPodStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> extensionStatuses(const ResourceView &view);
 
 [[nodiscard]] QList<TalosResource> linkStatuses(const ResourceView &view);

@@ -19,6 +19,9 @@ QString stageName(const TalosMachine &machine)
         if (machine.session().resetOrder) {
             return machine.session().resetOrder->wipesState ? u"resetting"_s : u"rebooting"_s;
         }
+        if (machine.hardware().isFromIso) {
+            return u"installing"_s;
+        }
         // The boot sequence ends when every service is up, on a control plane etcd too.
         return machine.session().wasReady ? u"running"_s : u"booting"_s;
     default:
@@ -31,7 +34,9 @@ QString stageName(const TalosMachine &machine)
 QList<TalosResource> machineStatuses(const ResourceView &view)
 {
     auto unmet = YamlValue::sequence();
-    if (view.machine.stage() == TalosMachine::Stage::Running) {
+    // Other stages have no checks. Source: Talos v1.13.9 controllers/runtime/machine_status.go.
+    if (view.machine.stage() == TalosMachine::Stage::Running && !view.machine.session().resetOrder
+        && !view.machine.hardware().isFromIso) {
         for (const QString &name : view.machine.unmetConditions(view.park)) {
             unmet.append(YamlValue::mapping(
                 {{u"name"_s, name}, {u"reason"_s, u"%1 is not there yet"_s.arg(name)}}));
@@ -98,6 +103,24 @@ QList<TalosResource> extensionStatuses(const ResourceView &view)
         add(extension.section(u'/', -1), image.version);
     }
     add(u"schematic"_s, image.schematic); // the virtual extension that names the image
+    return list;
+}
+
+/// Only those in trouble are played.
+QList<TalosResource> staticPodStatuses(const ResourceView &view)
+{
+    QList<TalosResource> list;
+    for (const GuestTrouble &trouble : view.machine.staticPodTroubles()) {
+        const auto why
+            = YamlValue::mapping({{u"reason"_s, trouble.state}, {u"message"_s, trouble.words}});
+        const auto container = YamlValue::mapping({{u"name"_s, trouble.part},
+            {u"ready"_s, false},
+            {u"state"_s, YamlValue::mapping({{u"waiting"_s, why}})}});
+        list.append({u"k8s"_s,
+            u"StaticPodStatuses.kubernetes.talos.dev"_s,
+            u"kube-system/%1-%2"_s.arg(trouble.part, view.machine.hostname()),
+            YamlValue::mapping({{u"containerStatuses"_s, YamlValue::sequence({container})}})});
+    }
     return list;
 }
 

@@ -26,6 +26,7 @@ const QMap<QString, Provider> &providers()
         {u"SystemInformations.hardware.talos.dev"_s, systemInformations},
         {u"TimeStatuses.v1alpha1.talos.dev"_s, timeStatuses},
         {u"Services.v1alpha1.talos.dev"_s, serviceStates},
+        {u"StaticPodStatuses.kubernetes.talos.dev"_s, staticPodStatuses},
         {u"ExtensionStatuses.runtime.talos.dev"_s, extensionStatuses},
         {u"LinkStatuses.net.talos.dev"_s, linkStatuses},
         {u"HostnameStatuses.net.talos.dev"_s, hostnameStatuses},
@@ -66,6 +67,20 @@ CallResult<TalosResource> findResource(
             u"resource %1(%2/%3@undefined) doesn't exist"_s.arg(type, namespaceName, id)});
     }
     return *found;
+}
+
+QMap<QString, QString> resourceTypes()
+{
+    static const QMap<QString, QString> byGroup {{u"cluster"_s, u"cluster"_s},
+        {u"etcd"_s, u"etcd"_s},
+        {u"hardware"_s, u"hardware"_s},
+        {u"kubernetes"_s, u"k8s"_s},
+        {u"net"_s, u"network"_s}};
+    QMap<QString, QString> types;
+    for (const QString &type : providers().keys()) {
+        types.insert(type, byGroup.value(type.section(u'.', 1, 1), u"runtime"_s));
+    }
+    return types;
 }
 
 } // namespace castello::lab

@@ -6,6 +6,7 @@
 #include "model/yaml/yamlvalue.h"
 
 #include <QList>
+#include <QMap>
 #include <QString>
 
 namespace castello::lab {
@@ -37,5 +38,8 @@ struct ResourceView
 /// Errors: as above, and NotFound.
 [[nodiscard]] CallResult<TalosResource> findResource(
     const ResourceView &view, const QString &namespaceName, const QString &type, const QString &id);
+
+/// Each type that the lab plays → its namespace.
+[[nodiscard]] QMap<QString, QString> resourceTypes();
 
 } // namespace castello::lab

@@ -27,6 +27,19 @@ public:
     /// the host. Without, it takes Sys.Audit and Sys.Modify on everything.
     [[nodiscard]] bool hasNetworkPrivilege() const { return m_release >= Release(8, 2); }
 
+    /// Whether a shutdown goes by ACPI where the guest has no agent though `agent` is on; else it
+    /// waits, and pulls the plug.
+    /// Source: qemu-server 8.3.4, commit 03614a89.
+    [[nodiscard]] bool fallsBackToAcpi() const { return m_release >= Release(8, 4); }
+    /// Whether a custom CPU model has a right of its own. Source: qemu-server
+    /// check_cpu_model_access.
+    [[nodiscard]] bool hasCpuMappings() const { return m_release >= Release(9, 2); }
+    /// `9.2`
+    [[nodiscard]] QString name() const
+    {
+        return QStringLiteral("%1.%2").arg(m_release.first).arg(m_release.second);
+    }
+
     friend bool operator==(const ProxmoxCapabilities &, const ProxmoxCapabilities &) = default;
 
 private:

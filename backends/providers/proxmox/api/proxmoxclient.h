@@ -42,6 +42,8 @@ public:
     [[nodiscard]] Async<QList<ProxmoxStorage>> storages(HostRef host, std::stop_token stop) const;
     /// GET /nodes/{node}/network
     [[nodiscard]] Async<HostBridges> bridges(HostRef host, std::stop_token stop) const;
+    /// Without Sys.Audit on `/` it seems free. GET /cluster/options
+    [[nodiscard]] Async<TagPolicy> tagPolicy(std::stop_token stop) const;
     /// Vnets that the token may audit, with their zones. GET /cluster/sdn/vnets
     [[nodiscard]] Async<QMap<QString, QString>> vnets(std::stop_token stop) const;
     /// What the host's processors can do, as in /proc/cpuinfo. GET /nodes/{node}/status

@@ -85,12 +85,30 @@ Async<ProxmoxPermissions> readPermissions(ProxmoxWire wire, std::stop_token stop
 Async<QMap<QString, QString>> readVnets(ProxmoxWire wire, std::stop_token stop)
 {
     const QStringList path {u"cluster"_s, u"sdn"_s, u"vnets"_s};
-    CASTELLO_CO_TRY(data, wire.read(path, {}, std::move(stop)));
+    const auto data = co_await wire.read(path, {}, std::move(stop));
+    // 8.0 has the path only with libpve-network-perl. Source: pve-manager 8.0.3
+    // PVE/API2/Cluster.pm.
+    if (!data && !data.error().detail.contains(u"not implemented")) {
+        co_return std::unexpected(data.error());
+    }
     QMap<QString, QString> zones;
-    for (const QJsonValue &vnet : data.toArray()) {
+    for (const QJsonValue &vnet : data.value_or(QJsonValue()).toArray()) {
         zones.insert(vnet[u"vnet"].toString(), vnet[u"zone"].toString());
     }
     co_return zones;
+}
+
+Async<TagPolicy> readTagPolicy(ProxmoxWire wire, std::stop_token stop)
+{
+    const QStringList path {u"cluster"_s, u"options"_s};
+    const auto answer = co_await wire.read(path, {}, std::move(stop));
+    if (!answer && answer.error().code != ErrorCode::PermissionDenied) {
+        co_return std::unexpected(answer.error());
+    }
+    const QJsonValue data = answer.value_or(QJsonValue());
+    co_return TagPolicy {data[u"user-tag-access"][u"user-allow"].toString(u"free"_s) == u"free",
+        data[u"allowed-tags"].toVariant().toStringList(),
+        data[u"registered-tags"].toVariant().toStringList()};
 }
 
 Async<QStringList> readProcessorFlags(ProxmoxWire wire, QString host, std::stop_token stop)
@@ -240,6 +258,11 @@ Async<HostBridges> ProxmoxClient::bridges(HostRef host, std::stop_token stop) co
 Async<QMap<QString, QString>> ProxmoxClient::vnets(std::stop_token stop) const
 {
     return readVnets(m_wire, std::move(stop));
+}
+
+Async<TagPolicy> ProxmoxClient::tagPolicy(std::stop_token stop) const
+{
+    return readTagPolicy(m_wire, std::move(stop));
 }
 
 Async<QStringList> ProxmoxClient::processorFlags(HostRef host, std::stop_token stop) const

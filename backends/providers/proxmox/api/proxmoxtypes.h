@@ -155,6 +155,7 @@ struct VmSpec : Hardware
     QList<Mebibytes> dataDisks; ///< scsi1 and on; rounded up to GiB
     QList<VmCard> cards; ///< net0 first
     QList<IpAddress> nameservers;
+    bool enablesAgent = false; ///< of a clone; else it stays as the template has it
 };
 
 /// A VM as it is to be cloned from a template. It bears the template's tags and an SMBIOS UUID of
@@ -196,6 +197,15 @@ struct TaskOutcome
     QStringList warnings; ///< in Proxmox's words; empty = none
     QStringList log; ///< the last lines
     friend bool operator==(const TaskOutcome &, const TaskOutcome &) = default;
+};
+
+/// Which tags may be set without Sys.Modify on `/`. Source: pve-guest-common 6.0
+/// PVE::GuestHelpers::assert_tag_permissions.
+struct TagPolicy
+{
+    bool isFree = true;
+    QStringList allowed;
+    QStringList registered;
 };
 
 } // namespace castello

@@ -283,9 +283,11 @@ FormParameters cloneConfigParameters(
         {u"balloon"_s, u"0"_s},
         {u"onboot"_s, u"1"_s},
         {u"citype"_s, u"nocloud"_s},
-        {u"agent"_s, u"enabled=1"_s},
         {u"boot"_s, u"order=scsi0"_s},
     };
+    if (spec.enablesAgent) {
+        parameters.append({u"agent"_s, u"enabled=1"_s});
+    }
     if (!clone.proxmox.hasCloudInitDrive) {
         parameters.append({placeForCloudInit(taken), spec.diskStorage + u":cloudinit"_s});
     }

@@ -33,4 +33,21 @@ struct CachedImage
 [[nodiscard]] Async<void> removeCachedImage(
     ProxmoxPointer cluster, CachedImage image, std::stop_token stop);
 
+/// Where an image that the castle's next deploy needs is missing.
+struct MissingImage
+{
+    HostRef host;
+    QString fileName; ///< on the storage
+    QUrl url; ///< at the Image Factory
+};
+
+/// For a shared storage once. Errors: as the provider's.
+[[nodiscard]] Async<QList<MissingImage>> listMissingImages(
+    ProxmoxPointer cluster, std::stop_token stop);
+
+/// Sends a file of this computer as that image, and waits until it lies there. Errors: InvalidInput
+/// for another format by its name, and as the provider's.
+[[nodiscard]] Async<void> addCachedImage(
+    ProxmoxPointer cluster, MissingImage image, HttpFile file, std::stop_token stop);
+
 } // namespace castello

@@ -153,7 +153,9 @@ Async<void> bringImage(ProxmoxPointer cluster,
                      "there and deploy again")
                 .arg(cluster->settings.imageStorage, file));
     }
-    if (transfer == ImageTransfer::Auto && !isReplaced) {
+    const Sources &sources = cluster->castle.sources;
+    const bool hostsTrustIt = sources.authorityAt(sources.imageFactory).isEmpty();
+    if (transfer == ImageTransfer::Auto && !isReplaced && hostsTrustIt) {
         CASTELLO_CO_TRY(permissions, cluster->client->permissions(stop));
         isFetched = mayFetch(permissions, step.host->host, cluster->capabilities());
     }

@@ -26,6 +26,11 @@ QStringList roleCommands(const QList<RequiredRight> &rights)
     for (const RequiredRight &right : rights) {
         const QString role = u"%1 --privs \"%2\""_s.arg(right.role, right.privileges.join(u' '));
         commands.append(u"pveum role add %1 || pveum role modify %1"_s.arg(role));
+        // Unknown before pve-access-control 8.1.2; without it we send the images ourselves.
+        if (QStringList older = right.privileges; older.removeOne(u"Sys.AccessNetwork"_s)) {
+            commands.last()
+                += u" || pveum role add %1 --privs \"%2\""_s.arg(right.role, older.join(u' '));
+        }
     }
     commands.removeDuplicates();
     return commands;
@@ -41,6 +46,7 @@ QString aclCommand(const QString &path, const QString &who, const QString &role)
 bool isAbout(const QString &privilege, const QString &path)
 {
     static const QMap<QString, QStringList> kinds {{u"nodes"_s, {u"Sys."_s}},
+        {u"mapping"_s, {u"Mapping."_s}},
         {u"pool"_s, {u"VM."_s, u"Pool."_s}},
         {u"sdn"_s, {u"SDN."_s}},
         {u"storage"_s, {u"Datastore."_s}},
@@ -121,9 +127,11 @@ QString grantNote(const QString &who, bool hasCommands)
 QStringList setupCommands(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const QString &token,
-    const ProxmoxCapabilities &server)
+    const ProxmoxCapabilities &server,
+    const VnetZones &zones,
+    const QList<RequiredRight> &further)
 {
-    const QList<RequiredRight> rights = requiredRights(provider, hosts, server);
+    const QList<RequiredRight> rights = requiredRights(provider, hosts, server, zones) + further;
     const QString user = shellWord(userOf(token));
     QStringList commands {u"pveum pool add "_s + shellWord(provider.pool)};
     QString addUser = u"pveum user add "_s + user;

@@ -35,6 +35,8 @@ namespace castello {
 [[nodiscard]] QStringList setupCommands(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const QString &token,
-    const ProxmoxCapabilities &server = {});
+    const ProxmoxCapabilities &server = {},
+    const VnetZones &zones = {},
+    const QList<RequiredRight> &further = {});
 
 } // namespace castello

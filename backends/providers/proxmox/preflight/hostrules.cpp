@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/judge.h"
 #include "model/base/shellword.h"
 #include "model/base/text.h"
@@ -16,6 +17,18 @@ namespace {
 /// More than this, and certificates may not be valid yet where they are used. Our own judgement:
 /// Talos itself waits for a synchronised clock before it goes on.
 constexpr auto kClockTolerance = 60s;
+
+/// One that the token may not use is not listed. Source: pve-guest-common
+/// PVE::GuestHelpers::check_vnet_access.
+QString adviceOnVnet(const Judge &judge, const QString &name)
+{
+    const QStringList commands = grantCommands(
+        rightsOnBridges({name}, {{name, u"ZONE"_s}}), judge.view.token, judge.view.permissions);
+    const QString advice = Text::tr("if it is a VNet, SDN.Use on /sdn/zones/ZONE/%1 is missing; "
+                                    "Datacenter, SDN, VNets shows its ZONE")
+                               .arg(name);
+    return (QStringList {advice} + commands).join(u"\n    ");
+}
 
 } // namespace
 
@@ -95,11 +108,13 @@ void judgeBridges(Judge &judge)
                 judge.error(u"bridge"_s,
                     u".bridges."_s + network,
                     Text::tr("the host %1 has no bridge %2").arg(host, bridge),
-                    bridges.isEmpty()
-                        ? Text::tr("make it on the host under System, Network")
-                        : Text::tr("make it on the host under System, Network, or use one that it "
-                                   "has: %1")
-                              .arg(bridges.join(u", "_s)));
+                    (bridges.isEmpty()
+                            ? Text::tr("make it on the host under System, Network")
+                            : Text::tr(
+                                  "make it on the host under System, Network, or use one that it "
+                                  "has: %1")
+                                  .arg(bridges.join(u", "_s)))
+                        + u'\n' + adviceOnVnet(judge, bridge));
             }
         }
     }

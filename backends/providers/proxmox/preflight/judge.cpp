@@ -70,6 +70,7 @@ QList<Diagnostic> judgeProvider(const Castle &castle,
                view.capabilities(),
                vnetZones(view),
                requiredRights(castle, provider, view.capabilities(), vnetZones(view))})
+        + judgeMachineRights(castle, provider, view)
         + judgeHostAddresses(castle, provider, view.addresses);
 }
 
@@ -95,6 +96,19 @@ QList<Diagnostic> judgeProvider(const QString &key,
         view.capabilities(),
         vnetZones(view),
         requiredRights(provider, hosts, view.capabilities(), vnetZones(view))});
+}
+
+QList<Diagnostic> judgeMachineRights(
+    const Castle &castle, const QString &provider, const ProviderView &view)
+{
+    const ProxmoxSettings known = proxmoxOf(castle.providers.value(provider));
+    preflighting::Judge judge {
+        provider, known, machinesOf(castle), view, {}, view.capabilities(), {}, {}};
+    judge.machines.removeIf(
+        [&provider](const Machine &machine) { return machine.host.provider != provider; });
+    judgeTags(judge, castleIdOrRehearsalId(castle));
+    requireRights(judge, rightsOnCpuModels(castle, provider, judge.server));
+    return judge.findings;
 }
 
 } // namespace castello

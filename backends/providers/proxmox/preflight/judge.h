@@ -49,6 +49,7 @@ void judgeHosts(Judge &judge);
 void judgeBridges(Judge &judge);
 // rightsrules.cpp
 void judgeRights(Judge &judge);
+void judgeTags(Judge &judge, const QUuid &castle);
 /// A finding for each path at which some of the privileges are missing.
 void requireRights(Judge &judge, const QList<RequiredRight> &rights);
 // capacityrules.cpp

@@ -58,6 +58,7 @@ QList<Question> questionsFor(const ProxmoxPointer &cluster,
     QList<Question> questions {
         [=] { return seeRelease(cluster, proxmox->release(stop), view); },
         [=] { return put(proxmox->permissions(stop), &view->permissions); },
+
         [=] { return put(proxmox->vnets(stop), &view->vnets); },
         [=] { return seePool(proxmox->pools(stop), pool, &view->hasPool); },
     };
@@ -86,6 +87,9 @@ Async<QList<Diagnostic>> checkCluster(
     view->templates = cluster->templates; // as was just observed
     view->hosts = cluster->inventory.hosts;
     CASTELLO_CO_CHECK(askAll(questionsFor(cluster, hosts, view, stop)));
+    if (isGranted(view->permissions, QStringLiteral("/"), QStringLiteral("Sys.Audit"))) {
+        CASTELLO_CO_CHECK(put(cluster->client->tagPolicy(stop), &view->tags));
+    }
     co_return judgeProvider(cluster->castle, cluster->key, machines, *view);
 }
 

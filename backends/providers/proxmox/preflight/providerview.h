@@ -22,6 +22,7 @@ struct ProviderView
     QMap<QString, QStringList> processorFlags; ///< by host
     QList<SeenTemplate> templates; ///< that the castle can mean; of a provider that names one
     bool hasPool = true;
+    TagPolicy tags;
 
     /// What the release can do; of one that Castello cannot use, what the newest can.
     [[nodiscard]] ProxmoxCapabilities capabilities() const
@@ -44,5 +45,10 @@ struct ProviderView
     const ProxmoxSettings &provider,
     const QStringList &hosts,
     const ProviderView &view);
+
+/// What the castle's own machines ask beyond that: their tags, custom CPU models. The first one
+/// includes it.
+[[nodiscard]] QList<Diagnostic> judgeMachineRights(
+    const Castle &castle, const QString &provider, const ProviderView &view);
 
 } // namespace castello

@@ -5,6 +5,8 @@
 #include "model/castle/machine.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 
+#include <QRegularExpression>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -130,6 +132,28 @@ QList<RequiredRight> rightsOnBridges(QStringList bridges, const VnetZones &zones
             const QString path = u"/sdn/zones/%1/%2"_s.arg(zone, bridge);
             rights.append({path, {u"SDN.Use"_s}, u"CastelloNetwork"_s});
         }
+    }
+    return rights;
+}
+
+QList<RequiredRight> rightsOnCpuModels(
+    const Castle &castle, const QString &provider, const std::optional<ProxmoxCapabilities> &server)
+{
+    static const QRegularExpression custom(uR"((?:\A|,|cputype=)custom-([^,]+))"_s);
+    QStringList models;
+    for (const Machine &machine : machinesOf(castle)) {
+        if (const auto match = custom.match(machine.proxmox.cpuType);
+            match.hasMatch() && machine.host.provider == provider) {
+            models.append(match.captured(1));
+        }
+    }
+    models.removeDuplicates();
+    QList<RequiredRight> rights;
+    for (const QString &model : !server || server->hasCpuMappings() ? models : QStringList()) {
+        rights.append({u"/mapping/cpu/"_s + model, {u"Mapping.Use"_s}, u"CastelloCpuModel"_s});
+    }
+    if (!models.isEmpty() && (!server || !server->hasCpuMappings())) {
+        rights.append({u"/nodes"_s, {u"Sys.Audit"_s}, u"CastelloHostsAudit"_s});
     }
     return rights;
 }

@@ -45,6 +45,11 @@ using VnetZones = QMap<QString, QString>;
 [[nodiscard]] bool mayFetch(
     const ProxmoxPermissions &permissions, const QString &host, const ProxmoxCapabilities &server);
 
+/// What `cpuType: custom-…` asks for; where the release is not known, what any of them asks.
+[[nodiscard]] QList<RequiredRight> rightsOnCpuModels(const Castle &castle,
+    const QString &provider,
+    const std::optional<ProxmoxCapabilities> &server);
+
 /// What machines on these bridges and vnets ask for.
 [[nodiscard]] QList<RequiredRight> rightsOnBridges(QStringList bridges, const VnetZones &zones);
 

@@ -83,4 +83,26 @@ void judgeRights(Judge &judge)
     requireRights(judge, required);
 }
 
+void judgeTags(Judge &judge, const QUuid &castle)
+{
+    QStringList refused;
+    for (const Machine &machine : std::as_const(judge.machines)) {
+        refused += machineTags(castle, machine.role);
+    }
+    refused.removeDuplicates();
+    const TagPolicy &policy = judge.view.tags;
+    refused.removeIf([&policy](const QString &tag) {
+        return (policy.isFree || policy.allowed.contains(tag)) && !policy.registered.contains(tag);
+    });
+    if (!refused.isEmpty() && !judge.may(u"/"_s, u"Sys.Modify"_s)) {
+        judge.error(u"tags"_s,
+            {},
+            Text::tr("%1 does not let the token set these tags: %2")
+                .arg(judge.key, refused.join(u", ")),
+            Text::tr(
+                "under Datacenter, Options, set User Tag Access to “free”, or to “list” with these "
+                "among its Predefined Tags; none of them may be among the Registered Tags"));
+    }
+}
+
 } // namespace castello::preflighting

@@ -67,6 +67,8 @@ Async<ProviderSurvey> surveyProvider(
     std::ranges::sort(survey->view.hosts, {}, &ProxmoxHost::name);
     CASTELLO_CO_TRY(vnets, proxmox->vnets(stop));
     survey->view.vnets = vnets;
+    CASTELLO_CO_TRY(tags, proxmox->tagPolicy(stop));
+    survey->view.tags = tags;
     CASTELLO_CO_TRY(pools, proxmox->pools(stop));
     survey->pools = pools;
     CASTELLO_CO_CHECK(askAll(questionsAboutHosts(proxmox, survey, stop)));

@@ -35,8 +35,7 @@ QString descriptionOf(const StepOrder &step, const std::optional<QUuid> &clone =
 
 QStringList tagsOf(const ProxmoxCluster &cluster, MachineRole role)
 {
-    return {ownershipTag(cluster.castleId),
-        role == MachineRole::ControlPlane ? u"controlplane"_s : u"worker"_s};
+    return machineTags(cluster.castleId, role);
 }
 
 VmSpec specOf(const ProxmoxCluster &cluster, const Machine &machine, int vmid, const QString &image)
@@ -45,6 +44,7 @@ VmSpec specOf(const ProxmoxCluster &cluster, const Machine &machine, int vmid, c
     const ProxmoxSettings provider = providersOf<ProxmoxSettings>(cluster.castle)
                                          .value(machine.host.provider, cluster.settings);
     VmSpec spec;
+    spec.enablesAgent = cluster.capabilities().fallsBackToAcpi();
     static_cast<Hardware &>(spec) = machine;
     spec.host = machine.host;
     spec.vmid = vmid;

@@ -178,8 +178,10 @@ void TestFluxLife::namesABrokenFile()
 void TestFluxLife::opensEncryptedFiles_data()
 {
     QTest::addColumn<bool>("isForTheCluster");
-    QTest::newRow("for the cluster") << true;
-    QTest::newRow("for somebody else") << false;
+    QTest::addColumn<bool>("decrypts");
+    QTest::newRow("for the cluster") << true << true;
+    QTest::newRow("for somebody else") << false << true;
+    QTest::newRow("without spec.decryption") << false << false;
 }
 
 void TestFluxLife::opensEncryptedFiles()
@@ -190,6 +192,10 @@ void TestFluxLife::opensEncryptedFiles()
     const auto cluster = await(ensureClusterIdentity(stage.open(), {}));
     QVERIFY(cluster);
     stage.castle.secrets.cluster = *cluster;
+    QFETCH(bool, decrypts);
+    if (!decrypts) {
+        stage.castle.secrets.cluster.clear();
+    }
     QVERIFY((*stage.run(Plan::Purpose::Deploy))->isComplete());
 
     const AgeRecipient reader = isForTheCluster ? AgeRecipient::parse(*cluster).value()
@@ -215,7 +221,8 @@ void TestFluxLife::opensEncryptedFiles()
     if (!isForTheCluster) {
         const auto &[step, error] = (*deployed)->run.rootFailures.first();
         QCOMPARE(step, u"await-flux/apps"_s);
-        QVERIFY2(error.message.contains(u"secrets.cluster"), qPrintable(error.toString()));
+        QVERIFY2(error.message.contains(decrypts ? u"secrets.cluster" : u"spec.decryption"),
+            qPrintable(error.toString()));
     }
 }
 
@@ -301,7 +308,7 @@ void TestFluxLife::namesARefusedCertificate()
 namespace {
 
 /// Something that goes wrong, and where Flux or cert-manager says so first.
-struct Trouble
+struct Mishap
 {
     std::function<void(CastleStage &)> cause;
     lab::ObjectKey where;
@@ -309,27 +316,28 @@ struct Trouble
     QString words; ///< with which a person is told
 };
 
-Trouble forSomebodyElse()
+Mishap forSomebodyElse()
 {
-    return {[](CastleStage &stage) {
-                QVERIFY((*stage.run(Plan::Purpose::Deploy))->isComplete());
-                const auto file
-                    = encryptSops(readYaml("stringData: {code: x}\nkind: Secret\n").value(),
-                        {{AgeIdentity::create()->recipient()}, {}},
-                        QDateTime::currentDateTimeUtc());
-                Person anna(stage.open()->workloads->remote.url);
-                anna.change({{u"apps/base/kustomization.yaml"_s, "resources: [a.sops.yaml]\n"},
-                    {u"apps/base/a.sops.yaml"_s, *file}});
-                stage.castle.apps = {};
-            },
+    return {
+        [](CastleStage &stage) {
+            stage.castle.secrets.cluster = await(ensureClusterIdentity(stage.open(), {})).value();
+            QVERIFY((*stage.run(Plan::Purpose::Deploy))->isComplete());
+            const auto file = encryptSops(readYaml("stringData: {code: x}\nkind: Secret\n").value(),
+                {{AgeIdentity::create()->recipient()}, {}},
+                QDateTime::currentDateTimeUtc());
+            Person anna(stage.open()->workloads->remote.url);
+            anna.change({{u"apps/base/kustomization.yaml"_s, "resources: [a.sops.yaml]\n"},
+                {u"apps/base/a.sops.yaml"_s, *file}});
+            stage.castle.apps = {};
+        },
         {u"kustomize.toolkit.fluxcd.io/v1"_s, u"Kustomization"_s, u"flux-system"_s, u"apps"_s},
         u"Ready"_s,
         u"secrets.cluster"_s};
 }
 
-Trouble brokenFile()
+Mishap brokenFile()
 {
-    Trouble trouble = forSomebodyElse();
+    Mishap trouble = forSomebodyElse();
     trouble.cause = [](CastleStage &stage) {
         QVERIFY((*stage.run(Plan::Purpose::Deploy))->isComplete());
         Person anna(stage.open()->workloads->remote.url);
@@ -345,26 +353,26 @@ Trouble brokenFile()
 
 void TestFluxLife::namesTroubleInTime_data()
 {
-    QTest::addColumn<Trouble>("trouble");
+    QTest::addColumn<Mishap>("trouble");
     const lab::ObjectKey source {
         u"source.toolkit.fluxcd.io/v1"_s, u"GitRepository"_s, u"flux-system"_s, u"flux-system"_s};
     QTest::newRow("a wrong age key") << forSomebodyElse();
     QTest::newRow("a missing deploy key")
-        << Trouble {[](CastleStage &stage) { stage.universe.git.refusesKeys = true; },
+        << Mishap {[](CastleStage &stage) { stage.universe.git.refusesKeys = true; },
                source,
                u"Ready"_s,
                u"this deploy key to be registered"_s};
     QTest::newRow("an unreachable repository")
-        << Trouble {[](CastleStage &stage) { stage.universe.guests.git = nullptr; },
+        << Mishap {[](CastleStage &stage) { stage.universe.guests.git = nullptr; },
                source,
                u"Ready"_s,
                u"no route to host"_s};
     QTest::newRow("a broken manifest") << brokenFile();
     QTest::newRow("no more certificates")
-        << Trouble {[](CastleStage &stage) {
-                        stage.castle.components.certManager->issuer = AcmeIssuer::Production;
-                        exhaust(stage);
-                    },
+        << Mishap {[](CastleStage &stage) {
+                       stage.castle.components.certManager->issuer = AcmeIssuer::Production;
+                       exhaust(stage);
+                   },
                {u"cert-manager.io/v1"_s, u"Certificate"_s, u"blog"_s, u"blog-tls"_s},
                u"Issuing"_s,
                u"issuer to staging"_s};
@@ -373,7 +381,7 @@ void TestFluxLife::namesTroubleInTime_data()
 /// A person reads of it, with what to do, ten seconds after the cluster knows.
 void TestFluxLife::namesTroubleInTime()
 {
-    QFETCH(const Trouble, trouble);
+    QFETCH(const Mishap, trouble);
     STAGE(stage);
     trouble.cause(stage);
     std::stop_source patience;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/faults/faultreader.h"
 #include "backends/lab/core/faults/faultscript.h"
+#include "backends/lab/core/scheduler.h"
 #include "tests/support/property.h"
 
 #include <QJsonArray>
@@ -24,6 +25,19 @@ private Q_SLOTS:
     void takesEveryNameOfAFault();
     void brokenTextsAreRefused();
     void comesAsOftenAsItSays();
+
+    void anOverloadedLabFallsBehind()
+    {
+        using std::chrono::seconds;
+        castello::lab::Scheduler scheduler({});
+        int played = 0;
+        for (int i = 1; i <= 5; ++i) {
+            scheduler.after(seconds(i), [&played] { ++played; });
+        }
+        QCOMPARE(scheduler.advanceWhile(seconds(9), [&played] { return played < 2; }), seconds(7));
+        QCOMPARE(scheduler.advanceWhile(seconds(7), [] { return true; }), seconds(0));
+        QCOMPARE(played, 5);
+    }
 };
 
 void TestFaultScript::readsEveryKey()

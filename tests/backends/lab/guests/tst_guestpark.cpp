@@ -144,7 +144,7 @@ void TestGuestPark::installsItselfFromAnIso()
     lab.park.poweredOn(hardware);
     QVERIFY(lab.configure({400}));
     const int boot = lab.machine(400).boot();
-    QVERIFY(lab.wait([&] { return lab.machine(400).stage() == Stage::Running; }));
+    QVERIFY(lab.wait([&] { return lab.machine(400).session().cri.isOn(); }));
     QCOMPARE(lab.machine(400).boot(), boot + 1);
     QCOMPARE(installed, QStringList {u"400 talos-nocloud.iso"_s});
     QVERIFY(lab.bootstrap(400));
@@ -160,7 +160,7 @@ void TestGuestPark::isNotInstalledWithoutADisk()
     const QByteArray config = lab.config(400).replace("    disk: /dev/sda\n", "    wipe: false\n");
     QVERIFY(applyConfiguration(lab.machine(400), config, ApplyMode::Auto, false));
     lab.scheduler.advance(30min);
-    QCOMPARE(lab.machine(400).stage(), Stage::Booting);
+    QVERIFY(lab.machine(400).hardware().isFromIso && !lab.machine(400).session().cri.isOn());
 }
 
 void TestGuestPark::movesToTheAddressOfItsConfiguration()

@@ -30,3 +30,4 @@ castello_add_test(tst_faults_deploy LINK castello_engine castello_proxmox castel
 target_sources(tst_faults_deploy PRIVATE vmstage.cpp vmstage.h)
 set_tests_properties(tst_faults_deploy PROPERTIES COST 800 TIMEOUT 3600) # under a sanitizer
 set_tests_properties(tst_interleavings PROPERTIES COST 900 TIMEOUT 1500) # the longest: begun first
+castello_add_test(tst_datacentres LINK castello_test_castlestage)

@@ -9,12 +9,9 @@
 #include "tests/support/files.h"
 #include "tests/support/goldentree.h"
 #include "tests/support/places.h"
-#include "tests/support/schema.h"
 #include "tests/support/shared.h"
+#include "tests/support/talosschema.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QTest>
 
 using namespace castello;
@@ -39,31 +36,6 @@ QList<GeneratedFile> filesOf(const Castle &castle, const TalosOptions &options =
 {
     return generateTalos(castle, test::fakeSecrets(), test::fakeCertificate("admin"), options)
         .value_or(QList<GeneratedFile>());
-}
-
-/// Faults of the published schemas, not of our documents: Talos itself writes and reads both.
-bool isKnownFault(const QString &finding)
-{
-    return finding.contains(u"'persist'"_s) || finding.contains(u"UnattendedInstall"_s);
-}
-
-/// Which definition of a schema describes a kind of document.
-QMap<QString, QString> definitionsByKind(const QString &schemaFile)
-{
-    const QJsonObject definitions = QJsonDocument::fromJson(test::contentOf(schemaFile))
-                                        .object()
-                                        .value(u"$defs"_s)
-                                        .toObject();
-    QMap<QString, QString> byKind {{QString(), u"v1alpha1.Config"_s}};
-    for (auto it = definitions.begin(); it != definitions.end(); ++it) {
-        const QJsonObject kind
-            = it->toObject().value(u"properties"_s).toObject().value(u"kind"_s).toObject();
-        for (const QJsonValue &name : kind.value(u"enum"_s).toArray()) {
-            byKind.insert(name.toString(), it.key());
-        }
-    }
-    byKind.insert(u"UnattendedInstallConfig"_s, byKind.value(u"UnattendedInstall"_s));
-    return byKind;
 }
 
 /// With everything that a machine config can be told.
@@ -142,7 +114,7 @@ void TestGenerateTalos::passesTalosSchema()
     QFETCH(QString, contract);
     QFETCH(Castle, castle);
     const QString schema = schemas + u"/config.schema.%1.json"_s.arg(contract);
-    const QMap<QString, QString> definitions = definitionsByKind(schema);
+
     castle.versions.contract = contract;
     castle.versions.talos = contract + u".0"_s;
     castle.versions.kubernetes = u"v1.32.0"_s; // the only one that all of them run
@@ -151,17 +123,8 @@ void TestGenerateTalos::passesTalosSchema()
         if (!file.path.startsWith(u"talos/machines/"_s)) {
             continue;
         }
-        const auto documents = readYamlDocuments(file.content);
-        QVERIFY(documents);
-        for (const YamlValue &document : *documents) {
-            const YamlValue *kind = document.find(u"kind");
-            const QString name = kind ? kind->text() : QString();
-            QVERIFY2(definitions.contains(name), qPrintable(name));
-            QStringList findings = test::schemaFindings(document, schema, definitions.value(name));
-            findings.removeIf(isKnownFault);
-            QCOMPARE(findings.join(u'\n'), QString());
-            ++checked;
-        }
+        QCOMPARE(test::talosSchemaFindings(file.content, schema).join(u'\n'), QString());
+        checked += int(file.content.count("\n---\n")) + 1;
     }
     QVERIFY(checked >= 1);
     // The schema does refuse what is wrong.

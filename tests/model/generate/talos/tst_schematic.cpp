@@ -98,7 +98,7 @@ void TestSchematic::writesEveryField()
     schematic.meta = {{10, u"foo"_s}};
     schematic.officialExtensions = {u"siderolabs/b"_s, u"siderolabs/a"_s};
     schematic.bootloader = u"sd-boot"_s;
-    schematic.enrollSecureBootKeys = true;
+    schematic.enrollSecureBootKeys = u"if-safe"_s;
     schematic.includeWellKnownCertificates = true;
     schematic.sectorSize = 4096;
     QCOMPARE(canonicalText(schematic), QByteArray(R"(owner: someone
@@ -123,7 +123,7 @@ customization:
             - siderolabs/b
     bootloader: sd-boot
     secureboot:
-        enrollKeys: true
+        enrollKeys: if-safe
         includeWellKnownCertificates: true
     diskImage:
         sectorSize: 4096

@@ -82,7 +82,7 @@ void TestProxmoxClient::changes_data()
         });
     row("configureClone",
         "POST /api2/json/nodes/pve1/qemu/420/config",
-        u"agent=enabled=1|balloon=0|boot=order=scsi0|citype=nocloud|cores=4|description=a castle's "
+        u"balloon=0|boot=order=scsi0|citype=nocloud|cores=4|description=a castle's "
         u"worker|digest=abc|ipconfig0=ip=192.168.1.155/"
         u"24,gw=192.168.1.1|memory=8192|nameserver=192."
         u"168.1.1|net0=virtio=BC:24:11:00:01:55,bridge=vmbr0|onboot=1|smbios1=uuid=6f1b0c52-3f5e-5a"

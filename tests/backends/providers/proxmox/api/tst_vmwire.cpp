@@ -1,10 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/proxmox/api/proxmoxcapabilities.h"
 #include "backends/providers/proxmox/api/vmwire.h"
 #include "tests/backends/providers/proxmox/api/vmspecs.h"
 
 #include <QJsonDocument>
 #include <QTest>
+
+#include <ranges>
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -30,6 +33,19 @@ private Q_SLOTS:
     void readsAConfig();
     void readsWhatOthersMake();
     void diskSizes();
+
+    void aCloneKeepsItsAgentSettingUnlessThatIsHarmless()
+    {
+        VmSpec spec;
+        const auto setsAgent = [&spec] {
+            return std::ranges::contains(
+                cloneConfigParameters(spec, {}, {}, {}) | std::views::keys, u"agent"_s);
+        };
+        spec.enablesAgent = ProxmoxCapabilities::of({u"8.3.0"_s, u"8.3"_s})->fallsBackToAcpi();
+        QVERIFY(!setsAgent());
+        spec.enablesAgent = ProxmoxCapabilities().fallsBackToAcpi();
+        QVERIFY(setsAgent());
+    }
 };
 
 static QMap<QString, QString> parametersOf(const VmSpec &spec)
@@ -213,7 +229,7 @@ void TestVmWire::makesACloneTheMachine()
         {u"ipconfig0"_s, u"ip=192.168.1.155/24,gw=192.168.1.1"_s},
         {u"nameserver"_s, u"192.168.1.1"_s},
         {u"net0"_s, u"virtio=BC:24:11:00:01:55,bridge=vmbr0"_s},
-        {u"agent"_s, u"enabled=1"_s},
+
         {u"boot"_s, u"order=scsi0"_s},
         {u"cpu"_s, u"x86-64-v2-AES"_s},
         {u"ide2"_s, u"vmdata:cloudinit"_s},

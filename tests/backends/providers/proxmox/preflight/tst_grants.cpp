@@ -25,6 +25,15 @@ private Q_SLOTS:
     void aPersonIsGivenNothing();
     void aTokenThatDoesOtherWorkIsLeftAlone();
 
+    void theCommandsSufficeOnTheOldestRelease()
+    {
+        m_bench->world.release = *lab::PveRelease::named(u"8.0"_s);
+        runAll(setupCommands(m_provider, m_provider.hosts, u"castello-new@pve!a"_s));
+        QCOMPARE(rightsOf(u"castello-new@pve"_s).value(u"/nodes/pve1"_s), {u"Sys.Audit"_s});
+        m_bench->world.access.users[u"castello-new@pve"_s].tokens[u"a"_s].secret = Secret("secret");
+        QVERIFY(!hasErrors(findings("castello-new@pve!a=secret")));
+    }
+
 private:
     /// A user with a role on everything, and a token of theirs that has nothing yet.
     void addUser(const QString &user, const QString &role)

@@ -1,19 +1,20 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/lab/guests/face/archive.h"
+#include "backends/archive/targz.h"
 
 #include "model/secrets/secret.h"
 
 #include <QtEndian>
 
-namespace castello::lab {
+namespace castello {
 
 namespace {
 
-/// One file as a ustar archive, which ends with two empty blocks. Source: POSIX.1 pax.
+constexpr qsizetype kBlock = 512;
+
+/// One file of a ustar archive. Source: POSIX.1 pax.
 QByteArray tarOf(const QByteArray &name, const QByteArray &content)
 {
-    constexpr qsizetype kBlock = 512;
     QByteArray header(kBlock, '\0');
     const auto put = [&header](qsizetype at, const QByteArray &text) {
         header.replace(at, text.size(), text);
@@ -35,7 +36,7 @@ QByteArray tarOf(const QByteArray &name, const QByteArray &content)
     }
     put(148, QByteArray::number(sum, 8).rightJustified(6, '0') + QByteArrayLiteral("\0 "));
     const qsizetype padding = (kBlock - content.size() % kBlock) % kBlock;
-    return header + content + QByteArray(padding + 2 * kBlock, '\0');
+    return header + content + QByteArray(padding, '\0');
 }
 
 quint32 crc32(const QByteArray &bytes)
@@ -63,12 +64,16 @@ QByteArray gzipOf(const QByteArray &bytes)
 
 } // namespace
 
-QByteArray tarGzOf(const QByteArray &name, const QByteArray &content)
+QByteArray tarGzOf(const QMap<QByteArray, QByteArray> &files)
 {
-    QByteArray tar = tarOf(name, content);
+    QByteArray tar;
+    for (const auto &[name, content] : files.asKeyValueRange()) {
+        tar += tarOf(name, content);
+    }
+    tar.append(2 * kBlock, '\0');
     const QByteArray archive = gzipOf(tar);
     wipe(tar);
     return archive;
 }
 
-} // namespace castello::lab
+} // namespace castello

@@ -6,7 +6,7 @@
 
 #include <optional>
 
-/// Which versions go together. Source: Talos pkg/machinery/compatibility, read at v1.9 to v1.14.
+/// The releases of Talos whose contracts Castello writes, and what the catalogue says of them.
 
 namespace castello {
 

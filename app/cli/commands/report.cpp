@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/commands.h"
+#include "app/cli/opencastle.h"
+#include "backends/archive/targz.h"
+#include "backends/engine/report/bugreport.h"
+#include "model/base/text.h"
+
+#include <QFileInfo>
+#include <QSaveFile>
+
+namespace castello::cli {
+
+using namespace Qt::StringLiterals;
+
+Async<int> report(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    const auto document = CastleDocument::open(arguments.positional.first());
+    if (!document) {
+        co_return std::unexpected(document.error());
+    }
+    const auto opened = openCastle(document->fileName(), *console); // a wrong rule is a bug too
+    if (!document->castle()) {
+        co_return std::unexpected(opened.error());
+    }
+    const Castle castle = *document->castle();
+    const QString path
+        = arguments.output.isEmpty() ? castle.name + u"-report.tar.gz"_s : arguments.output;
+    if (QFileInfo::exists(path)) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("%1 is there already; name another file with --out").arg(path));
+    }
+    Result<SitePointer> site = std::unexpected(opened.error_or(Error()));
+    if (opened) {
+        site = co_await openSite(arguments, *opened, stop);
+    }
+    CASTELLO_CO_TRY(files, collectBugReport(castle, site, stop));
+    QJsonObject shown;
+    for (const auto &[name, content] : files.asKeyValueRange()) {
+        console->print(QString::fromUtf8("==> " + name + '\n' + content));
+        shown.insert(QString::fromUtf8(name), QString::fromUtf8(content));
+    }
+    console->printJson({{u"files"_s, shown}});
+    console->note(
+        Text::tr("That is the whole report. What looks like a secret was taken out; names and "
+                 "addresses of your machines and servers were not. It is sent nowhere."));
+    if (!arguments.isConfirmed) {
+        if (const auto consent = console->confirm(Text::tr("Write it? Type yes:"), u"yes"_s);
+            !consent) {
+            co_return std::unexpected(consent.error());
+        }
+    }
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(tarGzOf(files)) < 0 || !file.commit()) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr("%1 cannot be written").arg(path),
+            file.errorString());
+    }
+    console->print(Text::tr("The report is %1.").arg(path));
+    console->printJson({{u"report"_s, path}});
+    co_return 0;
+}
+
+} // namespace castello::cli

@@ -1,0 +1,5 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+castello_add_library(castello_archive)
+target_sources(castello_archive PRIVATE targz.cpp)
+target_link_libraries(castello_archive PUBLIC castello_model)

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QJsonObject>
+#include <QList>
+#include <QString>
+
+namespace castello {
+
+/// Something below what a step waits for that does not run, in its own words.
+struct Trouble
+{
+    QString part; ///< a service, a container, `VM`
+    QString state; ///< `Waiting`, `CrashLoopBackOff`
+    QString words;
+
+    /// It fetches its image, and has not failed at that.
+    [[nodiscard]] bool isUnderWay() const;
+    /// `kubelet [Waiting]: words`, one line without secrets; `diagnose` and a replay read it again.
+    [[nodiscard]] QString toString() const;
+
+    friend bool operator==(const Trouble &, const Trouble &) = default;
+};
+
+/// The containers of a pod that are not ready. Source: Kubernetes core/v1 PodStatus.
+[[nodiscard]] QList<Trouble> containerTroubles(const QJsonObject &podStatus);
+
+} // namespace castello
