@@ -9,13 +9,20 @@ function(castello_add_stranger client)
 endfunction()
 
 castello_add_test(age/tst_realage LINK castello_secrets)
-set_tests_properties(tst_realage PROPERTIES LABELS conformance)
+castello_add_test(age/tst_keytypes LINK castello_secrets)
+set_tests_properties(tst_realage tst_keytypes PROPERTIES LABELS conformance)
 
 castello_add_test(sops/tst_realsops LINK castello_secrets rapidcheck)
 set_tests_properties(tst_realsops PROPERTIES LABELS conformance)
 
 castello_add_test(realflux/tst_realflux LINK castello_engine)
 set_tests_properties(tst_realflux PROPERTIES LABELS conformance)
+
+castello_add_test(talos/tst_realtalos LINK castello_secrets castello_test_schema)
+set_tests_properties(tst_realtalos PROPERTIES LABELS conformance TIMEOUT 3600)
+add_test(NAME tst_talosctl COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/talos/tst_talosctl.py)
+set_tests_properties(tst_talosctl PROPERTIES LABELS conformance SKIP_RETURN_CODE 77 ENVIRONMENT
+    "CASTELLO_SOURCE_DIR=${CMAKE_SOURCE_DIR};CASTELLO_BINARY_DIR=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/acceptance")
 
 add_test(NAME tst_fluxtypes
     COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/fluxtypes/readmanifests.py ${CMAKE_SOURCE_DIR}/tests/data/generate)

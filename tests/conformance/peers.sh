@@ -1,0 +1,64 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154 # the variables are those of ./dev
+#
+# Part of ./dev: other people's programs for ./dev conformance.
+
+# Outside of the reference system, which has no micromamba. Debian's age knows no post-quantum keys.
+fetch_from_conda_forge() {
+    [ -x "$cache_dir/peers/bin/talosctl" ] ||
+        micromamba create -y -q -p "$cache_dir/peers" -c conda-forge talosctl=1.12.6 'age>=1.3' go-sops >&2 ||
+        say "talosctl and age 1.3 come by micromamba, or put them into $cache_dir/bin; without them their tests are skipped"
+}
+
+# Builds a Go program below tests/conformance: NAME FOLDER PACKAGE.
+build_real() {
+    [ "$cache_dir/bin/$1" -nt "$source_dir/tests/conformance/$2/go.sum" ] && return
+    say "Building $1"
+    (cd "$source_dir/tests/conformance/$2" && CGO_ENABLED=0 GOTOOLCHAIN=auto go build -o "$cache_dir/bin/$1" "$3") >&2 ||
+        say "$1 could not be built; its test is skipped"
+}
+
+# The newest release that the reference system's Go can build.
+sops_version=v3.12.2
+age_kit_version=v0.0.0-20260829155415-4448f2097b2d
+
+# The implementation of age in JavaScript, behind the arguments of `age`.
+install_age_for_the_web() {
+    local folder=$cache_dir/age-for-the-web
+    command -v npm >/dev/null || # 360 small packages, for this alone
+        { apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends nodejs npm; } >/dev/null 2>&1 || true
+    mkdir -p "$folder"
+    cp "$source_dir"/tests/conformance/age/{package.json,package-lock.json,age.mjs} "$folder"
+    if (cd "$folder" && npm ci --silent) >&2; then
+        export CASTELLO_AGE_FOR_THE_WEB=$folder/age.mjs
+    else
+        say "age-encryption could not be installed, which takes npm; its test is skipped"
+    fi
+}
+
+conformance_here() {
+    build_here dev
+    cd "$source_dir" || exit
+    export PATH=$cache_dir/bin:$cache_dir/peers/bin:$PATH CASTELLO_CONFORMANCE=1
+    command -v sops >/dev/null || {
+        say "Building sops $sops_version"
+        GOBIN=$cache_dir/bin GOTOOLCHAIN=local go install "github.com/getsops/sops/v3/cmd/sops@$sops_version" >&2 ||
+            say "sops could not be built; its tests are skipped"
+    }
+    build_real talos-validator talos/validator .
+    if [ "${1:-}" = talos ]; then
+        ctest --preset dev --parallel "$jobs" -R '^tst_(realtalos|talosctl|keytypes)$' "${@:2}"
+        return
+    fi
+    build_real etcd realflux/etcd go.etcd.io/etcd/server/v3
+    build_real kube-apiserver realflux/apiserver .
+    build_real source-controller realflux/controllers github.com/fluxcd/source-controller
+    build_real kustomize-controller realflux/controllers github.com/fluxcd/kustomize-controller
+    # The whole kit of vectors for age; ../shared has most of them.
+    CASTELLO_AGE_TESTKIT=$(cd /tmp && go mod download -json "c2sp.org/CCTV/age@$age_kit_version" | sed -n 's/^\t"Dir": "\(.*\)".*/\1/p') ||
+        say "the vectors for age could not be fetched"
+    install_age_for_the_web
+    export CASTELLO_AGE_TESTKIT
+    ctest --preset dev -L conformance "$@"
+}
