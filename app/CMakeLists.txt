@@ -29,6 +29,7 @@ target_sources(castello_app PRIVATE
     cli/runsite.cpp
     cli/savedplan.cpp
     cli/secretinput.cpp
+    cli/showdoctor.cpp
     cli/showplan.cpp
     cli/showstatus.cpp
     cli/terminal.cpp

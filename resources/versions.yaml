@@ -3,6 +3,7 @@
 #
 # All that a castle is made of; model/versions/catalogue.h reads it.
 #   usual       what new castles get
+#   assumed     what a castle has that names none. Never another: that would upgrade living castles
 #   releases    the newest good release known of each minor version, upwards, with the oldest and, if there is one,
 #               the newest minor version of Kubernetes that it takes. Upgrades go over these
 #   features    the first release that has something
@@ -54,7 +55,9 @@ flux: # Source: flux2 cmd/flux/check.go
   title: Flux
   usual: v2.9.4
   releases: {v2.5.1: [30], v2.6.4: [31], v2.7.5: [32], v2.8.8: [33], v2.9.4: [33]}
-  features: {postQuantumAge: v2.9.0} # onedr0p/cluster-template#2269
+  features:
+    postQuantumAge: v2.9.0 # onedr0p/cluster-template#2269
+    waitStrategy: v2.8.0 # helm-controller v1.5.0
   advisories:
     - fixed: v2.7.0
       with: charts
@@ -66,7 +69,8 @@ flux: # Source: flux2 cmd/flux/check.go
 longhorn: # Source: the chart's kubeVersion; of 1.12.1 its release notes
   title: Longhorn
   usual: 1.12.1
-  releases: {1.9.2: [25], 1.10.2: [25], 1.12.1: [34]}
+  releases: {1.9.2: [25], 1.10.2: [25], 1.11.3: [25], 1.12.1: [34]}
+  features: {onlyV1beta2: 1.10.0} # longhorn/longhorn#10249
 
 cilium:
   title: Cilium
@@ -80,8 +84,11 @@ cilium:
       en: it has no address pool of cilium.io/v2
       it: non ha il pool di indirizzi di cilium.io/v2
 
-# Castles do not lock these three: another `usual` upgrades living ones. The values in
-# model/generate/flux/fluxcomponents.cpp go with them.
-metallb: {title: MetalLB, usual: 0.16.1, releases: {0.16.1: []}}
-traefik: {title: Traefik, usual: 41.3.0, releases: {41.3.0: []}}
-certManager: {title: cert-manager, usual: v1.21.1, releases: {v1.21.1: []}}
+# The values in model/generate/flux are written for these.
+metallb: {title: MetalLB, usual: 0.16.1, assumed: 0.16.1, releases: {0.16.1: []}}
+traefik: {title: Traefik, usual: 41.3.0, assumed: 41.3.0, releases: {41.3.0: []}}
+certManager: {title: cert-manager, usual: v1.21.1, assumed: v1.21.1, releases: {v1.21.1: []}}
+metricsServer: {title: metrics-server, usual: 3.13.1, assumed: 3.13.1, releases: {3.13.1: []}}
+monitoring: {title: kube-prometheus-stack, usual: 88.5.3, assumed: 88.5.3, releases: {88.5.3: []}}
+# The one that Traefik's chart names.
+gatewayApi: {title: Gateway API, usual: v1.5.1, assumed: v1.5.1, releases: {v1.5.1: []}}

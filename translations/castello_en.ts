@@ -1443,6 +1443,26 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Add application %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Add chart %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add Gateway API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add alerts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add metrics-server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add monitoring</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Git</name>
@@ -3354,6 +3374,38 @@ Drag it onto the canvas, or press Enter.</source>
         <source>Longhorn on machines that would isolate their workloads</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>alerts whose webhook is not in an entry of the key store for alerts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a web address whose certificate browsers refuse</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a chart whose name or namespace is none, or is taken</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a chart that waits for what is not there, or for itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>values of a chart that look like secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>text that is no repository or name of a chart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gateway API without a Gateway, or without a certificate for it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>too little room for metrics</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -4248,6 +4300,10 @@ After: %2</source>
     </message>
     <message>
         <source>Delete the %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the versions of Git into the file of %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9737,6 +9793,392 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 has no TLS; write https://, or take its authority out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be built: %2 is not in the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Put it back, or take out what names it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be built: %2 leads back to itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take this entry out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be built: a file is no YAML</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has an encrypted file and no spec.decryption</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give it the provider sops and the Secret with the key, or start kustomize-controller with --sops-age-secret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 applies %2 before %3, which defines that kind, can be installed; a new cluster stops here unless something else installs the definitions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move it into another Kustomization, which depends on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 applies %2 while the webhook of %3 may not answer yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 applies %2 while %3 may not have defined that kind yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is Ready before its release is; give it “wait: true”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 applies %2 without waiting for %3, which defines that kind; on a new cluster it fails until it is retried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add %1 to its dependsOn.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 waits for %2, which is not in the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Put that back, or take it out of dependsOn.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These wait for each other for ever: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take one dependsOn out. With “wait: true” a Kustomization also waits for those that it applies.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The same holds for: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 waits for %2, and seems to use nothing of it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without that dependsOn, %1 answers about %2 s sooner.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename chart %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>manifests get comments that lead editors to their schemas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is for Renovate, should you let it in; versions that it raises are taken over into the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gotk-components.yaml names its controllers, so that Renovate keeps them all</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>your own apps wait for storage and ingress only, and Flux no longer prunes their claims, namespaces and definitions: delete those with kubectl</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>chart indexes are read every hour, so that new versions are found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>releases are ready only once their LoadBalancer addresses are assigned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik is rolled out anew: it redirects to HTTPS only with cert-manager, and permanently only with production certificates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cert-manager is rolled out anew: it checks DNS challenges at public resolvers, not at your router</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cilium&apos;s agents are rolled out once: they get SYSLOG, also in the control planes&apos; configs, and a source that spares new clusters such a restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 went from %2 to %3 in the workloads repository; the castle&apos;s file takes that over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was changed in the workloads repository, to %2, and in the castle; the castle&apos;s %3 replaces it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn %1 has no API v1beta1, and its upgrade would stop at definitions that still have it (longhorn/longhorn#12812). First move their stored versions to v1beta2, as the important notes of Longhorn 1.10 say, and set spec.conversion of each to {strategy: None}; then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gateway API has its definitions, and no Gateway: the castle has no ingress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik redirects to HTTPS, where the Gateway has no listener; write the names of your routes as its hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Gateway&apos;s hosts get no certificate: the castle has no cert-manager</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt certifies %1 by DNS only; write each name, or set components.certManager.challenge</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Browsers will warn of %1: its certificate is one of Let&apos;s Encrypt&apos;s staging</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Once that one has come, write production.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a release and its namespace</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write up to %1 small letters, digits and dashes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is the name of a component; take that, or give the chart another name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the chart a namespace of its own, or kube-system.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is no address of a chart; write https:// of its Helm repository, or oci:// of the chart itself, without a login</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no name of a chart; write it without its repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no “%1” to wait for; there are: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 waits for charts that wait for each other; take one “after” out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These values look like secrets, and go into Git in clear: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep them in an encrypted Secret below apps/, and name that in the values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This must name an entry of the key store that begins with “alerts”; “castello secret set alerts” keeps the webhook&apos;s address there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prometheus cannot work in so little; write 1GiB or more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux&apos;s own manifest could not be fetched: %1. Generate again later, or let “flux bootstrap” write %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>alerts need the address of their webhook, and %1 has no “%2”; %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no address of a webhook; keep its https://… there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 was changed meanwhile; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2, which somebody took out of the workloads repository; put it back, or take it out of dependsOn there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Any Helm chart, with its values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gateway API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>HTTPRoutes beside Ingresses, served by Traefik.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>metrics-server: for kubectl top and autoscalers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prometheus, and Grafana with dashboards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux tells a chat or a webhook what fails.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>when Flux fails</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>up about %n min after Flux</source>
+        <translation>
+            <numerusform>up about %n min after Flux</numerusform>
+            <numerusform>up about %n min after Flux</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>find cycles, races and needless waits in a castle&apos;s workloads repository, or in any Flux repository in FOLDER, and tell when each application will answer; PATH is one cluster&apos;s folder in it. The exit code is 2 with errors or warnings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository is empty; deploy first, or name the folder that “castello generate” writes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On a new cluster these answer about so long after Flux has started:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, after %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds no Kustomization of Flux; name the top of a Flux repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the repository has no folder %1; name one from its top, or none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2, %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Kustomization(s)</source>
+        <translation>
+            <numerusform>%n Kustomization</numerusform>
+            <numerusform>%n Kustomizations</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HelmRelease(s)</source>
+        <translation>
+            <numerusform>%n HelmRelease</numerusform>
+            <numerusform>%n HelmReleases</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not read (another source, or a variable in the path): %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  missing, since Flux does not apply it: %1. Deploy, or put back what was taken out of the workloads repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its release on the cluster, and its namespace unless another is given. Under a new name it is installed anew, and does not see what the old one stored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chart %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>.sourceignore no longer hides Markdown files from a configMapGenerator</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn checks an upgrade before it begins</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn reserves 10 % of new disks instead of 30 %, and fills disks to 90 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2 runs, and cannot be downgraded to %3, which the workloads repository has in the place of %4; revert that there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2 runs, and cannot be downgraded to %3; write %2 as %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these are under HA, so that the HA manager is asked to stop and start them: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The virtual address is in “%1”, where %2 has no card to hold it; take an address of one of its networks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux deletes the claims of your own apps, with their data, when their lines go from Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the Kustomization apps in %1 the patches that “castello generate” writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the unused disk %2, which keeps its room until you remove it under Hardware, or the machine goes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

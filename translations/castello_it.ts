@@ -1447,6 +1447,26 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Add application %1</source>
         <translation>Aggiungi applicazione %1</translation>
     </message>
+    <message>
+        <source>Add chart %1</source>
+        <translation>Aggiungi il chart %1</translation>
+    </message>
+    <message>
+        <source>Add Gateway API</source>
+        <translation>Aggiungi Gateway API</translation>
+    </message>
+    <message>
+        <source>Add alerts</source>
+        <translation>Aggiungi gli avvisi</translation>
+    </message>
+    <message>
+        <source>Add metrics-server</source>
+        <translation>Aggiungi metrics-server</translation>
+    </message>
+    <message>
+        <source>Add monitoring</source>
+        <translation>Aggiungi il monitoraggio</translation>
+    </message>
 </context>
 <context>
     <name>castello::Git</name>
@@ -3360,6 +3380,38 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <source>Longhorn on machines that would isolate their workloads</source>
         <translation>Longhorn su macchine che isolerebbero i loro carichi</translation>
     </message>
+    <message>
+        <source>alerts whose webhook is not in an entry of the key store for alerts</source>
+        <translation>avvisi il cui webhook non è in una voce dell’archivio delle chiavi per gli avvisi</translation>
+    </message>
+    <message>
+        <source>a web address whose certificate browsers refuse</source>
+        <translation>un indirizzo web il cui certificato è rifiutato dai browser</translation>
+    </message>
+    <message>
+        <source>a chart whose name or namespace is none, or is taken</source>
+        <translation>un chart il cui nome o namespace non è valido, o è già preso</translation>
+    </message>
+    <message>
+        <source>a chart that waits for what is not there, or for itself</source>
+        <translation>un chart che attende qualcosa che non c’è, o sé stesso</translation>
+    </message>
+    <message>
+        <source>values of a chart that look like secrets</source>
+        <translation>valori di un chart che sembrano segreti</translation>
+    </message>
+    <message>
+        <source>text that is no repository or name of a chart</source>
+        <translation>un testo che non è il repository o il nome di un chart</translation>
+    </message>
+    <message>
+        <source>Gateway API without a Gateway, or without a certificate for it</source>
+        <translation>Gateway API senza un Gateway, o senza un certificato per esso</translation>
+    </message>
+    <message>
+        <source>too little room for metrics</source>
+        <translation>troppo poco spazio per le metriche</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -4256,6 +4308,10 @@ Dopo: %2</translation>
     <message>
         <source>Delete the %1</source>
         <translation>Eliminare: %1</translation>
+    </message>
+    <message>
+        <source>Write the versions of Git into the file of %1</source>
+        <translation>Scrivi le versioni di Git nel file di %1</translation>
     </message>
 </context>
 <context>
@@ -9755,6 +9811,392 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1 has no TLS; write https://, or take its authority out</source>
         <translation>%1 non ha TLS; scrivere https://, o toglierne l’autorità</translation>
+    </message>
+    <message>
+        <source>%1 cannot be built: %2 is not in the repository</source>
+        <translation>%1 non si può costruire: %2 non è nel repository</translation>
+    </message>
+    <message>
+        <source>Put it back, or take out what names it.</source>
+        <translation>Rimettilo, oppure togli ciò che lo nomina.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be built: %2 leads back to itself</source>
+        <translation>%1 non si può costruire: %2 rimanda a sé stesso</translation>
+    </message>
+    <message>
+        <source>Take this entry out.</source>
+        <translation>Togli questa voce.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be built: a file is no YAML</source>
+        <translation>%1 non si può costruire: un file non è YAML</translation>
+    </message>
+    <message>
+        <source>%1 has an encrypted file and no spec.decryption</source>
+        <translation>%1 ha un file cifrato e nessuna spec.decryption</translation>
+    </message>
+    <message>
+        <source>Give it the provider sops and the Secret with the key, or start kustomize-controller with --sops-age-secret.</source>
+        <translation>Dalle il provider sops e il Secret con la chiave, oppure avvia kustomize-controller con --sops-age-secret.</translation>
+    </message>
+    <message>
+        <source>%1 applies %2 before %3, which defines that kind, can be installed; a new cluster stops here unless something else installs the definitions</source>
+        <translation>%1 applica %2 prima che %3, che definisce quel tipo, possa essere installato; un nuovo cluster si ferma qui, a meno che qualcos’altro installi le definizioni</translation>
+    </message>
+    <message>
+        <source>Move it into another Kustomization, which depends on %1.</source>
+        <translation>Spostalo in un’altra Kustomization, che dipenda da %1.</translation>
+    </message>
+    <message>
+        <source>%1 applies %2 while the webhook of %3 may not answer yet</source>
+        <translation>%1 applica %2 mentre il webhook di %3 potrebbe non rispondere ancora</translation>
+    </message>
+    <message>
+        <source>%1 applies %2 while %3 may not have defined that kind yet</source>
+        <translation>%1 applica %2 mentre %3 potrebbe non avere ancora definito quel tipo</translation>
+    </message>
+    <message>
+        <source>%1 is Ready before its release is; give it “wait: true”.</source>
+        <translation>%1 è Ready prima della sua release; dalle “wait: true”.</translation>
+    </message>
+    <message>
+        <source>%1 applies %2 without waiting for %3, which defines that kind; on a new cluster it fails until it is retried</source>
+        <translation>%1 applica %2 senza attendere %3, che definisce quel tipo; su un nuovo cluster fallisce finché non viene ritentata</translation>
+    </message>
+    <message>
+        <source>Add %1 to its dependsOn.</source>
+        <translation>Aggiungi %1 al suo dependsOn.</translation>
+    </message>
+    <message>
+        <source>%1 waits for %2, which is not in the repository</source>
+        <translation>%1 attende %2, che non è nel repository</translation>
+    </message>
+    <message>
+        <source>Put that back, or take it out of dependsOn.</source>
+        <translation>Rimettilo, oppure toglilo da dependsOn.</translation>
+    </message>
+    <message>
+        <source>These wait for each other for ever: %1</source>
+        <translation>Queste si attendono a vicenda per sempre: %1</translation>
+    </message>
+    <message>
+        <source>Take one dependsOn out. With “wait: true” a Kustomization also waits for those that it applies.</source>
+        <translation>Togli un dependsOn. Con “wait: true” una Kustomization attende anche quelle che applica.</translation>
+    </message>
+    <message>
+        <source>The same holds for: %1.</source>
+        <translation>Lo stesso vale per: %1.</translation>
+    </message>
+    <message>
+        <source>%1 waits for %2, and seems to use nothing of it</source>
+        <translation>%1 attende %2, e sembra non usarne nulla</translation>
+    </message>
+    <message>
+        <source>Without that dependsOn, %1 answers about %2 s sooner.</source>
+        <translation>Senza quel dependsOn, %1 risponde circa %2 s prima.</translation>
+    </message>
+    <message>
+        <source>Rename chart %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina il chart %1 in %2</translation>
+    </message>
+    <message>
+        <source>manifests get comments that lead editors to their schemas</source>
+        <translation>i manifest ricevono commenti che portano gli editor ai loro schemi</translation>
+    </message>
+    <message>
+        <source>%1 is for Renovate, should you let it in; versions that it raises are taken over into the castle</source>
+        <translation>%1 serve a Renovate, se lo lasci entrare; le versioni che alza vengono riprese nel castello</translation>
+    </message>
+    <message>
+        <source>gotk-components.yaml names its controllers, so that Renovate keeps them all</source>
+        <translation>gotk-components.yaml nomina i suoi controller, così Renovate li mantiene tutti</translation>
+    </message>
+    <message>
+        <source>your own apps wait for storage and ingress only, and Flux no longer prunes their claims, namespaces and definitions: delete those with kubectl</source>
+        <translation>le tue applicazioni attendono solo archiviazione e ingress, e Flux non ne rimuove più claim, namespace e definizioni: eliminali con kubectl</translation>
+    </message>
+    <message>
+        <source>chart indexes are read every hour, so that new versions are found</source>
+        <translation>gli indici dei chart vengono letti ogni ora, così si trovano le nuove versioni</translation>
+    </message>
+    <message>
+        <source>releases are ready only once their LoadBalancer addresses are assigned</source>
+        <translation>le release sono pronte solo quando i loro indirizzi LoadBalancer sono assegnati</translation>
+    </message>
+    <message>
+        <source>Traefik is rolled out anew: it redirects to HTTPS only with cert-manager, and permanently only with production certificates</source>
+        <translation>Traefik ha un nuovo rollout: reindirizza a HTTPS solo con cert-manager, e in modo permanente solo con certificati di produzione</translation>
+    </message>
+    <message>
+        <source>cert-manager is rolled out anew: it checks DNS challenges at public resolvers, not at your router</source>
+        <translation>cert-manager ha un nuovo rollout: verifica le prove DNS su resolver pubblici, non sul tuo router</translation>
+    </message>
+    <message>
+        <source>Cilium&apos;s agents are rolled out once: they get SYSLOG, also in the control planes&apos; configs, and a source that spares new clusters such a restart</source>
+        <translation>gli agent di Cilium hanno un rollout, una volta: ricevono SYSLOG, anche nelle configurazioni dei control plane, e una sorgente che risparmia questo riavvio ai nuovi cluster</translation>
+    </message>
+    <message>
+        <source>%1 went from %2 to %3 in the workloads repository; the castle&apos;s file takes that over</source>
+        <translation>%1 è passata da %2 a %3 nel repository dei carichi; il file del castello la riprende</translation>
+    </message>
+    <message>
+        <source>%1 was changed in the workloads repository, to %2, and in the castle; the castle&apos;s %3 replaces it</source>
+        <translation>%1 è stata cambiata nel repository dei carichi, in %2, e nel castello; la %3 del castello la sostituisce</translation>
+    </message>
+    <message>
+        <source>Longhorn %1 has no API v1beta1, and its upgrade would stop at definitions that still have it (longhorn/longhorn#12812). First move their stored versions to v1beta2, as the important notes of Longhorn 1.10 say, and set spec.conversion of each to {strategy: None}; then deploy again</source>
+        <translation>Longhorn %1 non ha l’API v1beta1, e il suo aggiornamento si fermerebbe alle definizioni che l’hanno ancora (longhorn/longhorn#12812). Prima porta le loro versioni memorizzate a v1beta2, come dicono le note importanti di Longhorn 1.10, e imposta spec.conversion di ciascuna a {strategy: None}; poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>Gateway API has its definitions, and no Gateway: the castle has no ingress</source>
+        <translation>Gateway API ha le sue definizioni, e nessun Gateway: il castello non ha un ingress</translation>
+    </message>
+    <message>
+        <source>Traefik redirects to HTTPS, where the Gateway has no listener; write the names of your routes as its hosts</source>
+        <translation>Traefik reindirizza a HTTPS, dove il Gateway non ha un listener; scrivi i nomi delle tue route come suoi hosts</translation>
+    </message>
+    <message>
+        <source>The Gateway&apos;s hosts get no certificate: the castle has no cert-manager</source>
+        <translation>Gli hosts del Gateway non ricevono un certificato: il castello non ha cert-manager</translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt certifies %1 by DNS only; write each name, or set components.certManager.challenge</source>
+        <translation>Let’s Encrypt certifica %1 solo via DNS; scrivi ogni nome, oppure imposta components.certManager.challenge</translation>
+    </message>
+    <message>
+        <source>Browsers will warn of %1: its certificate is one of Let&apos;s Encrypt&apos;s staging</source>
+        <translation>I browser avviseranno per %1: il suo certificato viene dallo staging di Let’s Encrypt</translation>
+    </message>
+    <message>
+        <source>Once that one has come, write production.</source>
+        <translation>Quando quello è arrivato, scrivi production.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a release and its namespace</source>
+        <translation>“%1” non può essere il nome di una release e del suo namespace</translation>
+    </message>
+    <message>
+        <source>Write up to %1 small letters, digits and dashes.</source>
+        <translation>Scrivi fino a %1 lettere minuscole, cifre e trattini.</translation>
+    </message>
+    <message>
+        <source>“%1” is the name of a component; take that, or give the chart another name</source>
+        <translation>“%1” è il nome di un componente; usa quello, oppure dai al chart un altro nome</translation>
+    </message>
+    <message>
+        <source>Give the chart a namespace of its own, or kube-system.</source>
+        <translation>Dai al chart un namespace tutto suo, oppure kube-system.</translation>
+    </message>
+    <message>
+        <source>This is no address of a chart; write https:// of its Helm repository, or oci:// of the chart itself, without a login</source>
+        <translation>Questo non è l’indirizzo di un chart; scrivi https:// del suo repository Helm, oppure oci:// del chart stesso, senza credenziali</translation>
+    </message>
+    <message>
+        <source>“%1” is no name of a chart; write it without its repository</source>
+        <translation>“%1” non è il nome di un chart; scrivilo senza il suo repository</translation>
+    </message>
+    <message>
+        <source>The castle has no “%1” to wait for; there are: %2</source>
+        <translation>Il castello non ha un “%1” da attendere; ci sono: %2</translation>
+    </message>
+    <message>
+        <source>%1 waits for charts that wait for each other; take one “after” out</source>
+        <translation>%1 attende chart che si attendono a vicenda; togli un “after”</translation>
+    </message>
+    <message>
+        <source>These values look like secrets, and go into Git in clear: %1</source>
+        <translation>Questi valori sembrano segreti, e finiscono in Git in chiaro: %1</translation>
+    </message>
+    <message>
+        <source>Keep them in an encrypted Secret below apps/, and name that in the values.</source>
+        <translation>Conservali in un Secret cifrato sotto apps/, e nomina quello nei valori.</translation>
+    </message>
+    <message>
+        <source>This must name an entry of the key store that begins with “alerts”; “castello secret set alerts” keeps the webhook&apos;s address there</source>
+        <translation>Qui va una voce dell’archivio delle chiavi che comincia con “alerts”; “castello secret set alerts” vi conserva l’indirizzo del webhook</translation>
+    </message>
+    <message>
+        <source>Prometheus cannot work in so little; write 1GiB or more</source>
+        <translation>Prometheus non può lavorare in così poco; scrivi 1GiB o più</translation>
+    </message>
+    <message>
+        <source>Flux&apos;s own manifest could not be fetched: %1. Generate again later, or let “flux bootstrap” write %2.</source>
+        <translation>Non è stato possibile scaricare il manifest di Flux: %1. Genera di nuovo più tardi, oppure lascia che “flux bootstrap” scriva %2.</translation>
+    </message>
+    <message>
+        <source>alerts need the address of their webhook, and %1 has no “%2”; %3</source>
+        <translation>gli avvisi richiedono l’indirizzo del loro webhook, e %1 non ha “%2”; %3</translation>
+    </message>
+    <message>
+        <source>“%1” is no address of a webhook; keep its https://… there</source>
+        <translation>“%1” non è l’indirizzo di un webhook; conservavi il suo https://…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 was changed meanwhile; deploy again</source>
+        <translation>%1 di %2 è stata cambiata nel frattempo; ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>%1 needs %2, which somebody took out of the workloads repository; put it back, or take it out of dependsOn there</source>
+        <translation>%1 richiede %2, che qualcuno ha tolto dal repository dei carichi; rimettila, oppure toglila lì da dependsOn</translation>
+    </message>
+    <message>
+        <source>%1 has them</source>
+        <translation>%1 le contiene</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Chart</translation>
+    </message>
+    <message>
+        <source>Any Helm chart, with its values.</source>
+        <translation>Qualsiasi chart Helm, con i suoi valori.</translation>
+    </message>
+    <message>
+        <source>Gateway API</source>
+        <translation>Gateway API</translation>
+    </message>
+    <message>
+        <source>HTTPRoutes beside Ingresses, served by Traefik.</source>
+        <translation>HTTPRoute accanto agli Ingress, servite da Traefik.</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metriche</translation>
+    </message>
+    <message>
+        <source>metrics-server: for kubectl top and autoscalers.</source>
+        <translation>metrics-server: per kubectl top e gli autoscaler.</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Monitoraggio</translation>
+    </message>
+    <message>
+        <source>Prometheus, and Grafana with dashboards.</source>
+        <translation>Prometheus, e Grafana con le dashboard.</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Avvisi</translation>
+    </message>
+    <message>
+        <source>Flux tells a chat or a webhook what fails.</source>
+        <translation>Flux dice a una chat o a un webhook che cosa fallisce.</translation>
+    </message>
+    <message>
+        <source>when Flux fails</source>
+        <translation>quando Flux fallisce</translation>
+    </message>
+    <message numerus="yes">
+        <source>up about %n min after Flux</source>
+        <translation>
+            <numerusform>pronta circa %n min dopo Flux</numerusform>
+            <numerusform>pronta circa %n min dopo Flux</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>find cycles, races and needless waits in a castle&apos;s workloads repository, or in any Flux repository in FOLDER, and tell when each application will answer; PATH is one cluster&apos;s folder in it. The exit code is 2 with errors or warnings</source>
+        <translation>trova cicli, corse e attese inutili nel repository dei carichi di un castello, o in qualsiasi repository Flux in FOLDER, e dice quando risponderà ogni applicazione; PATH è la cartella di un cluster al suo interno. Il codice di uscita è 2 con errori o avvisi</translation>
+    </message>
+    <message>
+        <source>the workloads repository is empty; deploy first, or name the folder that “castello generate” writes</source>
+        <translation>il repository dei carichi è vuoto; fai prima il deploy, oppure indica la cartella che scrive “castello generate”</translation>
+    </message>
+    <message>
+        <source>Nothing found.</source>
+        <translation>Nulla da segnalare.</translation>
+    </message>
+    <message>
+        <source>On a new cluster these answer about so long after Flux has started:</source>
+        <translation>Su un nuovo cluster rispondono circa tanto tempo dopo l’avvio di Flux:</translation>
+    </message>
+    <message>
+        <source>%1, after %2</source>
+        <translation>%1, dopo %2</translation>
+    </message>
+    <message>
+        <source>%1 holds no Kustomization of Flux; name the top of a Flux repository</source>
+        <translation>%1 non contiene Kustomization di Flux; indica la radice di un repository Flux</translation>
+    </message>
+    <message>
+        <source>the repository has no folder %1; name one from its top, or none</source>
+        <translation>il repository non ha la cartella %1; indicane una dalla sua radice, o nessuna</translation>
+    </message>
+    <message>
+        <source>%1: %2, %3</source>
+        <translation>%1: %2, %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Kustomization(s)</source>
+        <translation>
+            <numerusform>%n Kustomization</numerusform>
+            <numerusform>%n Kustomization</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HelmRelease(s)</source>
+        <translation>
+            <numerusform>%n HelmRelease</numerusform>
+            <numerusform>%n HelmRelease</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not read (another source, or a variable in the path): %1</source>
+        <translation>Non lette (un’altra sorgente, o una variabile nel percorso): %1</translation>
+    </message>
+    <message>
+        <source>  missing, since Flux does not apply it: %1. Deploy, or put back what was taken out of the workloads repository</source>
+        <translation>  manca, perché Flux non lo applica: %1. Fai il deploy, oppure rimetti ciò che è stato tolto dal repository dei carichi</translation>
+    </message>
+    <message>
+        <source>Its release on the cluster, and its namespace unless another is given. Under a new name it is installed anew, and does not see what the old one stored.</source>
+        <translation>La sua release sul cluster, e il suo namespace se non ne è indicato un altro. Con un nuovo nome viene installato da capo, e non vede ciò che il vecchio ha salvato.</translation>
+    </message>
+    <message>
+        <source>Chart %1</source>
+        <translation>Chart %1</translation>
+    </message>
+    <message>
+        <source>.sourceignore no longer hides Markdown files from a configMapGenerator</source>
+        <translation>.sourceignore non nasconde più i file Markdown a un configMapGenerator</translation>
+    </message>
+    <message>
+        <source>Longhorn checks an upgrade before it begins</source>
+        <translation>Longhorn verifica un aggiornamento prima di cominciarlo</translation>
+    </message>
+    <message>
+        <source>Longhorn reserves 10 % of new disks instead of 30 %, and fills disks to 90 %</source>
+        <translation>Longhorn riserva il 10 % dei nuovi dischi invece del 30 %, e riempie i dischi fino al 90 %</translation>
+    </message>
+    <message>
+        <source>%1 %2 runs, and cannot be downgraded to %3, which the workloads repository has in the place of %4; revert that there</source>
+        <translation>È in esecuzione %1 %2, che non può tornare a %3, scritta nel repository dei carichi al posto di %4; annulla lì quella modifica</translation>
+    </message>
+    <message>
+        <source>%1 %2 runs, and cannot be downgraded to %3; write %2 as %4</source>
+        <translation>È in esecuzione %1 %2, che non può tornare a %3; scrivi %2 come %4</translation>
+    </message>
+    <message>
+        <source>these are under HA, so that the HA manager is asked to stop and start them: %1</source>
+        <translation>queste sono sotto HA, perciò è il gestore HA a fermarle e avviarle: %1</translation>
+    </message>
+    <message>
+        <source>The virtual address is in “%1”, where %2 has no card to hold it; take an address of one of its networks</source>
+        <translation>L’indirizzo virtuale è in “%1”, dove %2 non ha una scheda per tenerlo; prendi un indirizzo di una delle sue reti</translation>
+    </message>
+    <message>
+        <source>Flux deletes the claims of your own apps, with their data, when their lines go from Git</source>
+        <translation>Flux elimina i claim delle tue applicazioni, con i loro dati, quando le loro righe spariscono da Git</translation>
+    </message>
+    <message>
+        <source>Give the Kustomization apps in %1 the patches that “castello generate” writes.</source>
+        <translation>Dai alla Kustomization apps in %1 le patches che scrive “castello generate”.</translation>
+    </message>
+    <message>
+        <source>%1 has the unused disk %2, which keeps its room until you remove it under Hardware, or the machine goes</source>
+        <translation>%1 ha il disco inutilizzato %2, che occupa spazio finché non lo rimuovi sotto Hardware, o la macchina sparisce</translation>
     </message>
 </context>
 <context>

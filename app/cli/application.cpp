@@ -53,6 +53,7 @@ const QHash<QString, Command> &commands()
         {u"deploy-key"_s, deployKey},
         {u"flux reconcile"_s, fluxReconcile},
         {u"flux diff"_s, fluxDiff},
+        {u"flux doctor"_s, fluxDoctor},
         {u"flux suspend"_s, fluxSuspend},
         {u"flux resume"_s, fluxResume},
         {u"secret set"_s, secretSet},

@@ -231,6 +231,15 @@ QList<CommandHelp> makeCommandHelp()
             site,
             1,
             2},
+        {u"flux doctor"_s,
+            u"FILE|FOLDER [PATH]"_s,
+            Text::tr(
+                "find cycles, races and needless waits in a castle's workloads repository, or in "
+                "any Flux repository in FOLDER, and tell when each application will answer; PATH "
+                "is one cluster's folder in it. The exit code is 2 with errors or warnings"),
+            site,
+            1,
+            2},
         {u"flux suspend"_s,
             u"FILE [PART]"_s,
             Text::tr("have Flux leave everything, or one part, as it is"),

@@ -63,6 +63,8 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> fluxDiff(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> fluxDoctor(
+    Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> fluxSuspend(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> fluxResume(

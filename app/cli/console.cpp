@@ -106,4 +106,18 @@ Result<void> Console::confirm(const QString &question, const QString &expected) 
     return {};
 }
 
+QJsonObject diagnosticToJson(const Diagnostic &diagnostic)
+{
+    const QString severity = diagnostic.severity == Severity::Error ? u"error"_s
+        : diagnostic.severity == Severity::Warning                  ? u"warning"_s
+                                                                    : u"hint"_s;
+    return {{u"severity"_s, severity},
+        {u"rule"_s, diagnostic.rule},
+        {u"subject"_s, diagnostic.subject},
+        {u"line"_s, diagnostic.position.line},
+        {u"column"_s, diagnostic.position.column},
+        {u"summary"_s, diagnostic.summary},
+        {u"detail"_s, diagnostic.detail}};
+}
+
 } // namespace castello::cli

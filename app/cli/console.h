@@ -39,4 +39,6 @@ private:
     bool m_isTerminal;
 };
 
+[[nodiscard]] QJsonObject diagnosticToJson(const Diagnostic &diagnostic);
+
 } // namespace castello::cli

@@ -124,7 +124,7 @@ Async<int> runSite(SitePointer site,
     if (!outcome.isComplete()) {
         co_return reportFailures(outcome, planned.plan, *console);
     }
-    CASTELLO_CO_TRY(code, verify(site, planned.plan, console, stop));
+    CASTELLO_CO_TRY(code, verify(planned.cluster->site, planned.plan, console, stop));
     co_return code;
 }
 

@@ -192,6 +192,13 @@ void showStatus(const Console &console, const Cluster &cluster)
     }
     const QJsonArray flux = showFluxParts(
         console, world.gitOps ? world.gitOps->kustomizations : QList<ObservedKustomization>());
+    const QStringList missing = world.gitOps ? world.gitOps->missing : QStringList();
+    if (!missing.isEmpty()) {
+        console.print(
+            Text::tr("  missing, since Flux does not apply it: %1. Deploy, or put back what "
+                     "was taken out of the workloads repository")
+                .arg(missing.join(u", ")));
+    }
     if (const auto other = othersLease(cluster, world.vms)) {
         console.print(u"  "_s + describe(*other));
     }
@@ -211,6 +218,7 @@ void showStatus(const Console &console, const Cluster &cluster)
         {u"livesUntil"_s, end ? end->toString(Qt::ISODate) : QJsonValue()},
         {u"machines"_s, machines},
         {u"flux"_s, flux},
+        {u"missing"_s, QJsonArray::fromStringList(missing)},
         {u"disputed"_s, disputed}});
 }
 

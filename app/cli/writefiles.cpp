@@ -28,6 +28,9 @@ Async<FolderFindings> writeFiles(
             "No longer part of the castle; delete them if you do not need them: %1.")
                 .arg(findings.outdated.join(", "_L1)));
     }
+    for (const QString &remark : std::as_const(findings.remarks)) {
+        console->note(remark);
+    }
     co_return findings;
 }
 

@@ -218,7 +218,7 @@ Async<RunResult> runJob(JobSite job,
         co_return result;
     }
     listener.onVerifying();
-    auto verification = co_await verifyRun(site, plan, stop);
+    auto verification = co_await verifyRun(again.cluster->site, plan, stop);
     if (!verification) {
         result.notVerified = verification.error();
         co_return result;

@@ -104,6 +104,16 @@ QString itemIcon(ItemKind kind, MachineRole role)
         return u"repository"_s;
     case ItemKind::App:
         return u"app"_s;
+    case ItemKind::Chart:
+        return u"chart"_s;
+    case ItemKind::Gateway:
+        return u"gateway"_s;
+    case ItemKind::Metrics:
+        return u"metrics"_s;
+    case ItemKind::Monitoring:
+        return u"monitoring"_s;
+    case ItemKind::Alerts:
+        return u"alerts"_s;
     }
     return {};
 }

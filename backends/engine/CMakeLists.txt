@@ -20,11 +20,14 @@ target_sources(castello_engine PRIVATE
     files/registrylogins.cpp
     files/rekey.cpp
     files/sitesecrets.cpp
+    flux/alerts.cpp
     flux/certificates.cpp
+    flux/examination.cpp
     flux/fluxcomparison.cpp
     flux/fluxcontrol.cpp
     flux/fluxkeys.cpp
     flux/fluxstate.cpp
+    flux/inventory.cpp
     flux/longhorn.cpp
     flux/workloads.cpp
     folders.cpp

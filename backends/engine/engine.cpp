@@ -135,6 +135,11 @@ void addPatience(Plan &plan, double speed)
 Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std::stop_token stop)
 {
     CASTELLO_CO_TRY(notes, settleInterruptedRun(site, purpose, stop));
+    Result<WorkloadsFiles> workloads;
+    if (site->workloads && purpose == Plan::Purpose::Deploy) {
+        workloads = co_await fetchWorkloads(site, stop);
+        site = withVersionsOfGit(site, workloads.value_or(WorkloadsFiles()));
+    }
     CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
     ObservedWorld &world = cluster->world;
     if (world.isBootstrapped) { // whatever recovery was begun is over, or was not needed
@@ -164,7 +169,7 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
         CASTELLO_CO_CHECK(compareConfigs(cluster, &world, stop));
     }
     if (site->workloads) {
-        CASTELLO_CO_CHECK(observeGitOps(cluster, &world, stop));
+        CASTELLO_CO_CHECK(observeGitOps(cluster, workloads, &world, stop));
     }
     CASTELLO_CO_TRY(plan, planInFreePlaces(cluster, &world, stop));
     plan.notes += notes;

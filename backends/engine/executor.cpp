@@ -37,6 +37,7 @@ constexpr auto kRows = std::to_array<Row>({
     {StepKind::FetchKubeconfig, steps::fetchKubeconfig},
     {StepKind::AwaitKubernetes, steps::awaitKubernetes},
     {StepKind::AwaitReady, steps::awaitReady},
+    {StepKind::TakeVersions, steps::takeVersions, false},
     {StepKind::PushWorkloads, steps::pushWorkloads, false},
     {StepKind::InstallFlux, steps::installFlux},
     {StepKind::ConnectFlux, steps::connectFlux},

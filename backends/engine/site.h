@@ -15,6 +15,7 @@
 #include "backends/secrets/keystores/keystore.h"
 #include "model/generate/talos/taloscontract.h"
 #include "model/generate/talos/talossettings.h"
+#include "model/plan/filechange.h"
 
 #include <chrono>
 #include <functional>
@@ -40,6 +41,8 @@ struct Site
     Castle castle;
     QUuid castleId;
     std::optional<TalosContract> contract; ///< always set
+    /// In which the castle differs from its file: see withVersionsOfGit in flux/workloads.h.
+    QList<VersionChange> takenVersions;
 
     bool isLab = false;
     double speed = 1; ///< how much faster than life; 1 outside the lab

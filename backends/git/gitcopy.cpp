@@ -109,4 +109,19 @@ Result<QMap<QString, QByteArray>> readBranchFiles(const GitCopy &copy)
     return tip ? filesIn(tip.get()) : QMap<QString, QByteArray>();
 }
 
+Result<QMap<QString, QByteArray>> readCommitFiles(const GitCopy &copy, const QString &commit)
+{
+    const auto repository = openCopy(copy.folder);
+    if (!repository) {
+        return std::unexpected(repository.error());
+    }
+    git_oid id;
+    CommitPtr found;
+    if (git_oid_fromstr(&id, commit.toLatin1().constData()) != 0
+        || git_commit_lookup(found.fill(), repository->get(), &id) != 0) {
+        return copyFailure(copy.folder);
+    }
+    return filesIn(found.get());
+}
+
 } // namespace castello

@@ -38,4 +38,8 @@ struct GitCopy
 /// All of them, by path. Errors: as above.
 [[nodiscard]] Result<QMap<QString, QByteArray>> readBranchFiles(const GitCopy &copy);
 
+/// Those of a commit that the copy has. Errors: as above.
+[[nodiscard]] Result<QMap<QString, QByteArray>> readCommitFiles(
+    const GitCopy &copy, const QString &commit);
+
 } // namespace castello

@@ -4,6 +4,7 @@
 
 #include "backends/async/pool.h"
 #include "backends/git/gitobjects_p.h"
+#include "model/yaml/yamlreader.h"
 
 #include <QCoreApplication>
 
@@ -109,7 +110,8 @@ public:
     bool run(const QString &branch, GitUpdate &update);
 
 private:
-    bool writeFiles(git_oid &tree);
+    /// On top of those of `base`, which may be null.
+    bool writeFiles(git_oid &tree, const git_commit *base, const QMap<QString, QByteArray> &files);
     bool commit(git_oid &made,
         const QByteArray &message,
         const git_oid &tree,
@@ -120,6 +122,7 @@ private:
         const git_tree *theirs,
         const git_tree *ours,
         QStringList &keptByHand);
+    bool undoBrokenMerges(git_index *index, const git_tree *theirs, QStringList &keptByHand);
     bool compare(const git_commit *before, const git_oid &after, QList<FileChange> &changes);
 
     git_repository *m_repository;
@@ -127,19 +130,24 @@ private:
     SignaturePtr m_author;
 };
 
-bool Updating::writeFiles(git_oid &tree)
+bool Updating::writeFiles(
+    git_oid &tree, const git_commit *base, const QMap<QString, QByteArray> &files)
 {
     IndexPtr index;
-    if (git_index_new(index.fill()) != 0) {
+    TreePtr below;
+    if (git_index_new(index.fill()) != 0
+        || (base != nullptr
+            && (git_commit_tree(below.fill(), base) != 0
+                || git_index_read_tree(index.get(), below.get()) != 0))) {
         return false;
     }
-    for (const GeneratedFile &file : m_wanted.files) {
-        const QByteArray path = file.path.toUtf8();
+    for (const auto &[name, content] : files.asKeyValueRange()) {
+        const QByteArray path = name.toUtf8();
         git_index_entry entry {};
         entry.mode = GIT_FILEMODE_BLOB;
         entry.path = path.constData();
         if (git_blob_create_from_buffer(
-                &entry.id, m_repository, file.content.constData(), size_t(file.content.size()))
+                &entry.id, m_repository, content.constData(), size_t(content.size()))
                 != 0
             || git_index_add(index.get(), &entry) != 0) {
             return false;
@@ -176,7 +184,9 @@ bool Updating::merge(git_oid &merged,
     QStringList &keptByHand)
 {
     TreePtr ancestor;
-    if (base != nullptr && git_commit_tree(ancestor.fill(), base) != 0) {
+    git_oid agreed;
+    if (!writeFiles(agreed, base, m_wanted.agreed)
+        || git_tree_lookup(ancestor.fill(), m_repository, &agreed) != 0) {
         return false;
     }
     git_merge_options options = GIT_MERGE_OPTIONS_INIT;
@@ -202,7 +212,37 @@ bool Updating::merge(git_oid &merged,
             }
         }
     }
-    return git_index_write_tree_to(&merged, index.get(), m_repository) == 0;
+    return undoBrokenMerges(index.get(), theirs, keptByHand)
+        && git_index_write_tree_to(&merged, index.get(), m_repository) == 0;
+}
+
+/// Lines that do not touch may still not go together: a key that both added stands twice.
+bool Updating::undoBrokenMerges(git_index *index, const git_tree *theirs, QStringList &keptByHand)
+{
+    const auto isYaml = [](const QByteArray &text) {
+        return readYamlDocuments(text, MergeKeys::Resolved).has_value();
+    };
+    for (const GeneratedFile &file : m_wanted.files) {
+        const QByteArray path = file.path.toUtf8();
+        const git_index_entry *merged = git_index_get_bypath(index, path.constData(), 0);
+        TreeEntryPtr person;
+        if (merged == nullptr
+            || git_tree_entry_bypath(person.fill(), theirs, path.constData()) != 0) {
+            continue;
+        }
+        git_index_entry kept = *merged;
+        kept.id = *git_tree_entry_id(person.get());
+        kept.path = path.constData();
+        const QByteArray text = linesOf(m_repository, merged->id).join('\n');
+        if (text != file.content && !isYaml(text)
+            && isYaml(linesOf(m_repository, kept.id).join('\n'))) {
+            keptByHand << file.path;
+            if (git_index_add(index, &kept) != 0) {
+                return false;
+            }
+        }
+    }
+    return true;
 }
 
 bool Updating::compare(const git_commit *before, const git_oid &after, QList<FileChange> &changes)
@@ -232,8 +272,12 @@ bool Updating::run(const QString &branch, GitUpdate &update)
         update.before = update.after
             = QString::fromLatin1(git_oid_tostr_s(git_commit_id(tip.get())));
     }
+    QMap<QString, QByteArray> files;
+    for (const GeneratedFile &file : m_wanted.files) {
+        files.insert(file.path, file.content);
+    }
     git_oid ours;
-    if (!writeFiles(ours)) {
+    if (!writeFiles(ours, nullptr, files)) {
         return false;
     }
     const CommitPtr last
@@ -289,8 +333,7 @@ Result<GitUpdate> prepareNow(const GitCopy &copy, const GeneratedTree &tree, con
     return update;
 }
 
-Result<std::optional<QByteArray>> readGeneratedNow(
-    const GitCopy &copy, const QUuid &castle, const QString &path)
+Result<QMap<QString, QByteArray>> readGeneratedNow(const GitCopy &copy, const QUuid &castle)
 {
     const auto repository = openCopy(copy.folder);
     if (!repository) {
@@ -298,7 +341,7 @@ Result<std::optional<QByteArray>> readGeneratedNow(
     }
     const CommitPtr tip = branchTip(repository->get(), copy.remote.branch);
     const CommitPtr last = tip ? lastGenerated(repository->get(), castle, tip.get()) : CommitPtr();
-    return last ? fileIn(last.get(), path) : std::optional<QByteArray>();
+    return last ? filesIn(last.get()) : QMap<QString, QByteArray>();
 }
 
 } // namespace
@@ -312,13 +355,13 @@ Async<GitUpdate> prepareUpdate(GitCopy copy, GeneratedTree tree, QDateTime now)
     co_return update;
 }
 
-Async<std::optional<QByteArray>> readGeneratedFile(GitCopy copy, QUuid castle, QString path)
+Async<QMap<QString, QByteArray>> readGeneratedFiles(GitCopy copy, QUuid castle)
 {
     if (copy.remote.isFolder()) { // as fetchBranch
-        co_return readGeneratedNow(copy, castle, path);
+        co_return readGeneratedNow(copy, castle);
     }
-    auto file = co_await runInPool([=] { return readGeneratedNow(copy, castle, path); });
-    co_return file;
+    auto files = co_await runInPool([=] { return readGeneratedNow(copy, castle); });
+    co_return files;
 }
 
 } // namespace castello

@@ -17,6 +17,9 @@ struct GeneratedTree
     QUuid castle; ///< tells its files from those of other castles in the same repository
     QString castleName;
     QList<GeneratedFile> files; ///< every one that the castle has there
+    /// By path, what to take for the last version of a file in place of the one that was made: what
+    /// a person changed of that is changed back like something of ours.
+    QMap<QString, QByteArray> agreed {};
 };
 
 /// How a branch takes the files in.
@@ -37,9 +40,8 @@ struct GitUpdate
 /// InvalidInput (a secret file, which must not lie in Git in clear), Unexpected.
 [[nodiscard]] Async<GitUpdate> prepareUpdate(GitCopy copy, GeneratedTree tree, QDateTime now);
 
-/// A file as it was last made of the castle, whatever a person did to it since; nothing when there
-/// was none. Errors: Unexpected (the copy is damaged).
-[[nodiscard]] Async<std::optional<QByteArray>> readGeneratedFile(
-    GitCopy copy, QUuid castle, QString path);
+/// The files as they were last made of the castle, whatever a person did to them since, by path.
+/// Errors: Unexpected (the copy is damaged).
+[[nodiscard]] Async<QMap<QString, QByteArray>> readGeneratedFiles(GitCopy copy, QUuid castle);
 
 } // namespace castello

@@ -6,6 +6,10 @@
 #include "backends/kubernetes/kubernetesjson.h"
 #include "model/base/text.h"
 
+#include <QSet>
+
+#include <algorithm>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -44,6 +48,34 @@ Async<std::optional<QString>> evict(KubernetesRoute route, KubernetesPod pod, st
     co_return std::unexpected(error);
 }
 
+// Longhorn keeps an instance manager while a volume is attached to its machine, or has its last
+// healthy replica there. That passes, by a rebuild, unless the volume is to have no other.
+// Source: longhorn-manager 1.12.1, canDeleteInstanceManagerPDB.
+Async<bool> willLonghornLetGo(KubernetesRoute route, QString kubernetesNode, std::stop_token stop)
+{
+    const QByteArray api = "/apis/longhorn.io/v1beta2/";
+    const auto volumes = co_await listKubernetes(route, api + "volumes", {}, stop);
+    const auto replicas = co_await listKubernetes(route, api + "replicas", {}, stop);
+    if (!volumes || !replicas) {
+        co_return true;
+    }
+    QSet<QString> healthyHere;
+    QSet<QString> healthyElsewhere;
+    for (const QJsonValue replica : *replicas) {
+        const QJsonValue spec = replica[u"spec"];
+        if (!spec[u"healthyAt"].toString().isEmpty() && spec[u"failedAt"].toString().isEmpty()) {
+            (spec[u"nodeID"] == kubernetesNode ? healthyHere : healthyElsewhere)
+                .insert(spec[u"volumeName"].toString());
+        }
+    }
+    const QSet<QString> lastHere = healthyHere - healthyElsewhere;
+    co_return lastHere.isEmpty() || std::ranges::any_of(*volumes, [&](const QJsonValue &volume) {
+        return volume[u"status"][u"currentNodeID"] == kubernetesNode
+            || (lastHere.contains(volume[u"metadata"][u"name"].toString())
+                && volume[u"spec"][u"numberOfReplicas"].toInt() != 1);
+    });
+}
+
 // One round: asks every pod that has not been asked. Says what is left.
 Async<DrainProgress> drainOnce(
     KubernetesRoute route, QString kubernetesNode, DrainScope scope, std::stop_token stop)
@@ -64,6 +96,13 @@ Async<DrainProgress> drainOnce(
         ++progress.remaining;
         if (!pod.isEnding) {
             CASTELLO_CO_TRY(reason, evict(route, pod, stop));
+            if (reason && pod.isInstanceManager && scope == DrainScope::WhatMovesOn) {
+                CASTELLO_CO_TRY(isWorthWaiting, willLonghornLetGo(route, kubernetesNode, stop));
+                if (!isWorthWaiting) {
+                    --progress.remaining;
+                    continue;
+                }
+            }
             if (reason) {
                 progress.blockedPod = pod.space + u'/' + pod.name;
                 progress.reason = *reason;

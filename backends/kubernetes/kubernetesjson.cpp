@@ -116,6 +116,7 @@ KubernetesPod toKubernetesPod(const QJsonObject &object)
     pod.isBare = !pod.isMirror;
     for (const auto owner : meta["ownerReferences"_L1].toArray()) {
         pod.isBare = pod.isBare && !owner["controller"_L1].toBool();
+        pod.isInstanceManager |= owner["kind"_L1].toString() == u"InstanceManager";
         pod.isDaemon = pod.isDaemon
             || (owner["kind"_L1].toString() == u"DaemonSet" && owner["controller"_L1].toBool());
     }

@@ -35,13 +35,16 @@ struct KubernetesPod
     bool isMirror = false; ///< shows a static pod, which only its machine can stop
     bool isEnding = false; ///< was asked to end
     bool isBare = false; ///< has no controller, which would start it elsewhere
+    bool isInstanceManager = false; ///< Longhorn's: serves the volumes and replicas of its machine
     friend bool operator==(const KubernetesPod &, const KubernetesPod &) = default;
 };
 
 /// Which pods leave a machine that is drained.
 enum class DrainScope {
     All, ///< the machine goes away, and those without a controller are lost with it
-    WhatMovesOn, ///< those without a controller stay, and come back with the machine
+    /// Those without a controller stay, and come back with the machine; so does an instance manager
+    /// that only has a replica for which no other will ever stand in.
+    WhatMovesOn,
 };
 
 /// How far draining is.

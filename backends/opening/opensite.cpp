@@ -44,7 +44,7 @@ Result<std::shared_ptr<Site>> openFiles(
                      "or rehearse this one with --provider lab")
                 .arg(castle.name));
     }
-    return makeSite(castle).transform([&](std::shared_ptr<Site> made) {
+    return makeSite(castle).and_then([&](std::shared_ptr<Site> made) {
         const QFileInfo place(file);
         made->filesFolder = place.absolutePath();
         made->castleFile = place.fileName();
@@ -55,7 +55,11 @@ Result<std::shared_ptr<Site>> openFiles(
         made->addresses = std::make_shared<DirectAddressMap>();
         made->network = std::make_shared<SocketNetwork>(made->addresses);
         made->keys = std::move(keys);
-        return made;
+        made->fluxFolder = cacheFor(made->fluxFolder, castle.sources.fluxReleases);
+        return setSources(*made,
+            sourceAt(castle.sources, castle.sources.imageFactory, ImageFactory::defaultUrl()),
+            sourceAt(castle.sources, castle.sources.fluxReleases, FluxReleases::defaultUrl()))
+            .transform([&made] { return made; });
     });
 }
 
@@ -78,15 +82,8 @@ Async<SitePointer> openRealSite(Castle castle,
         co_return std::unexpected(opened.error());
     }
     const std::shared_ptr<Site> site = *opened;
-    if (const auto set = setSources(*site,
-            sourceAt(castle.sources, castle.sources.imageFactory, ImageFactory::defaultUrl()),
-            sourceAt(castle.sources, castle.sources.fluxReleases, FluxReleases::defaultUrl()));
-        !set) {
-        co_return std::unexpected(set.error());
-    }
     ProviderOpening opening
         = openingAt(*site, cacheFor(imageFolder(), castle.sources.imageFactory));
-    site->fluxFolder = cacheFor(site->fluxFolder, castle.sources.fluxReleases);
     opening.logins = logins;
     for (const QString &key : castle.providers.keys()) {
         opening.key = key;

@@ -34,6 +34,13 @@ struct Versions
     QString flux; ///< with `v`; empty = no Flux
     QString longhorn; ///< chart version without `v`; empty when Longhorn is not used
     QString cilium {}; ///< the same of Cilium
+    // These may be empty although they are used: see versionOf in model/versions/locks.h.
+    QString metallb {};
+    QString traefik {};
+    QString certManager {};
+    QString metricsServer {};
+    QString monitoring {};
+    QString gatewayApi {};
     friend bool operator==(const Versions &, const Versions &) = default;
 };
 
@@ -194,6 +201,42 @@ struct CertManager
     friend bool operator==(const CertManager &, const CertManager &) = default;
 };
 
+struct MetricsServer
+{
+    int replicas = 1;
+    friend bool operator==(const MetricsServer &, const MetricsServer &) = default;
+};
+
+/// Those of Flux's providers that need nothing but the address of a webhook.
+enum class AlertProvider { Discord, Slack, MsTeams, GoogleChat, Rocket, Generic };
+
+/// Entries with such an address begin so: a castle can put no other secret into its cluster.
+inline constexpr QLatin1StringView kAlertsEntryPrefix {"alerts"};
+
+/// Where Flux reports what fails.
+struct Alerts
+{
+    AlertProvider provider = AlertProvider::Discord;
+    QString credentials = kAlertsEntryPrefix; ///< key store's entry with the webhook's address
+    friend bool operator==(const Alerts &, const Alerts &) = default;
+};
+
+/// Prometheus, and Grafana with dashboards.
+struct Monitoring
+{
+    QString host; ///< Grafana's name on the web; empty = only inside the cluster
+    int retentionDays = 7;
+    Mebibytes storage = Mebibytes::fromGibibytes(10); ///< a volume where there is Longhorn
+    friend bool operator==(const Monitoring &, const Monitoring &) = default;
+};
+
+/// Its definitions, and a Gateway of Traefik's for the routes of every namespace.
+struct GatewayApi
+{
+    QStringList hosts; ///< names in the certificate of its HTTPS listener; empty = it has none
+    friend bool operator==(const GatewayApi &, const GatewayApi &) = default;
+};
+
 /// What runs on the cluster because the castle says so. Unset = not wanted.
 struct Components
 {
@@ -201,6 +244,10 @@ struct Components
     std::optional<MetalLb> metallb;
     std::optional<Traefik> traefik;
     std::optional<CertManager> certManager;
+    std::optional<MetricsServer> metricsServer {};
+    std::optional<Alerts> alerts {};
+    std::optional<Monitoring> monitoring {};
+    std::optional<GatewayApi> gatewayApi {};
     friend bool operator==(const Components &, const Components &) = default;
 };
 
@@ -215,6 +262,19 @@ struct App
     /// are tagged `BRANCH-COMMIT-SECONDS`. Empty = `image` and no other.
     QString follow {};
     friend bool operator==(const App &, const App &) = default;
+};
+
+/// Any Helm chart.
+struct HelmChart
+{
+    QString repository; ///< a Helm repository, or oci:// of the chart itself
+    QString version;
+    QString chart {}; ///< its name in the repository; empty = its key in the castle
+    QString space {}; ///< its namespace; empty = its key in the castle
+    bool isPrivileged = false; ///< Pod Security of that namespace
+    QStringList after {}; ///< keys of components and charts that must be ready first
+    YamlValue values {}; ///< a mapping, or null
+    friend bool operator==(const HelmChart &, const HelmChart &) = default;
 };
 
 struct GitRepository
@@ -254,6 +314,7 @@ struct Castle
     QList<Group> groups; ///< in the document's order
     Components components;
     QMap<QString, App> apps; ///< by name, which is their namespace too
+    QMap<QString, HelmChart> charts;
     GitOps gitops;
     SecretsSettings secrets;
     Sources sources;

@@ -40,6 +40,16 @@ inline constexpr auto kNames<AcmeIssuer> = std::to_array<Name<AcmeIssuer>>({
     {u"production", AcmeIssuer::Production},
 });
 
+template <>
+inline constexpr auto kNames<AlertProvider> = std::to_array<Name<AlertProvider>>({
+    {u"discord", AlertProvider::Discord},
+    {u"slack", AlertProvider::Slack},
+    {u"msteams", AlertProvider::MsTeams},
+    {u"googlechat", AlertProvider::GoogleChat},
+    {u"rocket", AlertProvider::Rocket},
+    {u"generic", AlertProvider::Generic},
+});
+
 // Sections, from the inside out.
 
 template <>
@@ -50,6 +60,12 @@ inline constexpr auto kFields<Versions> = std::to_array<Field<Versions>>({
     optional<&Versions::flux>(u"flux"),
     optional<&Versions::longhorn>(u"longhorn"),
     optional<&Versions::cilium>(u"cilium"),
+    optional<&Versions::metallb>(u"metallb"),
+    optional<&Versions::traefik>(u"traefik"),
+    optional<&Versions::certManager>(u"certManager"),
+    optional<&Versions::metricsServer>(u"metricsServer"),
+    optional<&Versions::monitoring>(u"monitoring"),
+    optional<&Versions::gatewayApi>(u"gatewayApi"),
 });
 
 template <>
@@ -236,11 +252,38 @@ inline constexpr auto kFields<CertManager> = std::to_array<Field<CertManager>>({
 });
 
 template <>
+inline constexpr auto kFields<MetricsServer> = std::to_array<Field<MetricsServer>>({
+    optional<&MetricsServer::replicas>(u"replicas", Between<1, 5>()),
+});
+
+template <>
+inline constexpr auto kFields<Alerts> = std::to_array<Field<Alerts>>({
+    required<&Alerts::provider>(u"provider"),
+    optional<&Alerts::credentials>(u"credentials"),
+});
+
+template <>
+inline constexpr auto kFields<Monitoring> = std::to_array<Field<Monitoring>>({
+    optional<&Monitoring::host>(u"host"),
+    optional<&Monitoring::retentionDays>(u"retentionDays", Between<1, 3650>()),
+    optional<&Monitoring::storage>(u"storage"),
+});
+
+template <>
+inline constexpr auto kFields<GatewayApi> = std::to_array<Field<GatewayApi>>({
+    optional<&GatewayApi::hosts>(u"hosts"),
+});
+
+template <>
 inline constexpr auto kFields<Components> = std::to_array<Field<Components>>({
     optional<&Components::longhorn>(u"longhorn"),
     optional<&Components::metallb>(u"metallb"),
     optional<&Components::traefik>(u"traefik"),
     optional<&Components::certManager>(u"certManager"),
+    optional<&Components::metricsServer>(u"metricsServer"),
+    optional<&Components::alerts>(u"alerts"),
+    optional<&Components::monitoring>(u"monitoring"),
+    optional<&Components::gatewayApi>(u"gatewayApi"),
 });
 
 template <>
@@ -250,6 +293,35 @@ inline constexpr auto kFields<App> = std::to_array<Field<App>>({
     stated<&App::port>(u"port", Between<1, 65535>()),
     stated<&App::replicas>(u"replicas", Between<1, 100>()),
     optional<&App::follow>(u"follow"),
+});
+
+/// A chart's values, which only the chart understands.
+static constexpr Field<HelmChart> chartValues()
+{
+    return {u"values",
+        Presence::Optional,
+        [](const Cursor &cursor, HelmChart &chart) {
+            if (!cursor.expectMapping()) {
+                return false;
+            }
+            chart.values = cursor.value().entries().isEmpty() ? YamlValue() : cursor.value();
+            return true;
+        },
+        [](const LeafWriter &writer, const HelmChart &chart) {
+            writer.value(flowYaml(chart.values));
+        },
+        [](const HelmChart &chart) { return chart.values.isNull(); }};
+}
+
+template <>
+inline constexpr auto kFields<HelmChart> = std::to_array<Field<HelmChart>>({
+    required<&HelmChart::repository>(u"repository"),
+    required<&HelmChart::version>(u"version"),
+    optional<&HelmChart::chart>(u"chart"),
+    optional<&HelmChart::space>(u"namespace"),
+    optional<&HelmChart::isPrivileged>(u"privileged"),
+    optional<&HelmChart::after>(u"after"),
+    chartValues(),
 });
 
 template <>
@@ -312,6 +384,7 @@ inline constexpr auto kFields<Castle> = std::to_array<Field<Castle>>({
     required<&Castle::groups>(u"groups"),
     optional<&Castle::components>(u"components"),
     optional<&Castle::apps>(u"apps"),
+    optional<&Castle::charts>(u"charts"),
     optional<&Castle::gitops>(u"gitops"),
     optional<&Castle::secrets>(u"secrets"),
     optional<&Castle::sources>(u"sources"),

@@ -165,6 +165,22 @@ Result<AddedService> duplicateApp(Castle &castle, const QString &original)
     return AddedService {GestureText::tr("Duplicate %1").arg(original), appPath(name)};
 }
 
+/// In a namespace of its own.
+Result<AddedService> duplicateChart(Castle &castle, const QString &original)
+{
+    if (!castle.charts.contains(original)) {
+        return onlyOne();
+    }
+    const QString name = freeName(original, castle.charts.keys());
+    HelmChart chart = castle.charts.value(original);
+    chart.space.clear();
+    if (chart.chart.isEmpty() && !chart.repository.startsWith(u"oci://")) {
+        chart.chart = original;
+    }
+    castle.charts.insert(name, chart);
+    return AddedService {GestureText::tr("Duplicate %1").arg(original), chartPath(name)};
+}
+
 Result<AddedService> duplicate(Castle &castle, const QString &path)
 {
     switch (itemKindAt(path).value_or(ItemKind::Endpoint)) {
@@ -174,6 +190,8 @@ Result<AddedService> duplicate(Castle &castle, const QString &path)
         return addNetworkAt(castle, {});
     case ItemKind::App:
         return duplicateApp(castle, keyOf(path));
+    case ItemKind::Chart:
+        return duplicateChart(castle, keyOf(path));
     case ItemKind::Group:
         if (const Group *group = groupOfItem(castle, path)) {
             return duplicateGroup(castle, Group(*group));

@@ -7,7 +7,6 @@
 #include "model/castle/groupnetworks.h"
 #include "model/edit/freeplaces.h"
 #include "model/providers/providerkind.h"
-#include "model/versions/catalogue.h"
 
 #include <algorithm>
 
@@ -191,27 +190,6 @@ void addEndpoint(Castle &castle)
         return;
     }
     castle.cluster.endpoint = {freeAddress(castle, network), {}, {}};
-}
-
-void addLonghornVersion(Castle &castle)
-{
-    if (castle.versions.longhorn.isEmpty()) {
-        castle.versions.longhorn = catalogue(Product::Longhorn).usual;
-    }
-}
-
-void addCiliumVersion(Castle &castle)
-{
-    if (castle.versions.cilium.isEmpty()) {
-        castle.versions.cilium = catalogue(Product::Cilium).usual;
-    }
-}
-
-void addFluxVersion(Castle &castle)
-{
-    if (castle.versions.flux.isEmpty()) {
-        castle.versions.flux = catalogue(Product::Flux).usual;
-    }
 }
 
 void addLonghornDisks(Castle &castle)

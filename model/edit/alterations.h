@@ -43,10 +43,6 @@ void setCount(Castle &castle, Group &group, int count);
 /// A virtual address in the control planes' network; of a single control plane its own. Does
 /// nothing when there is no network with a free address.
 void addEndpoint(Castle &castle);
-/// Pins the version that this release of Castello was made for.
-void addLonghornVersion(Castle &castle);
-void addCiliumVersion(Castle &castle);
-void addFluxVersion(Castle &castle);
 /// Gives the workers, or the control planes when there are no workers, a disk for Longhorn, unless
 /// machines have one.
 void addLonghornDisks(Castle &castle);

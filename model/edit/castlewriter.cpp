@@ -12,7 +12,8 @@ using namespace Qt::StringLiterals;
 
 qsizetype lineDepth(const QString &section)
 {
-    static const QStringList itemsAsLines {u"networks"_s, u"providers"_s, u"groups"_s, u"apps"_s};
+    static const QStringList itemsAsLines {
+        u"networks"_s, u"providers"_s, u"groups"_s, u"apps"_s, u"charts"_s};
     return itemsAsLines.contains(section) ? 3 : 2;
 }
 

@@ -3,6 +3,7 @@
 #include "model/edit/alterations.h"
 #include "model/edit/freeplaces.h"
 #include "model/edit/gestureparts.h"
+#include "model/versions/locks.h"
 
 #include <algorithm>
 
@@ -30,7 +31,7 @@ void addWorkloads(Castle &castle)
 {
     castle.gitops.workloads = usualRepository(castle, u"workloads"_s);
     castle.gitops.workloads->path = u"clusters/"_s + castle.name;
-    addFluxVersion(castle);
+    lockVersion(castle, Product::Flux);
 }
 
 Result<AddedService> addLonghorn(Castle &castle)
@@ -39,7 +40,7 @@ Result<AddedService> addLonghorn(Castle &castle)
         return isThere();
     }
     addLonghornDisks(castle);
-    addLonghornVersion(castle);
+    lockVersion(castle, Product::Longhorn);
     const int machines = longhornMachineCount(castle);
     castle.components.longhorn
         = Longhorn {machines > 0 ? std::min(machines, kUsualReplicas) : kUsualReplicas};
@@ -73,6 +74,9 @@ Result<void> addPool(Castle &castle, const QString &target)
             GestureText::tr("“%1” has no free address left for a load balancer").arg(network));
     }
     castle.components.metallb = MetalLb {*pool};
+    if (isUsed(castle, Product::MetalLb)) {
+        lockVersion(castle, Product::MetalLb);
+    }
     return {};
 }
 
@@ -98,6 +102,7 @@ Result<AddedService> addIngress(Castle &castle, const QString &target)
         }
     }
     castle.components.traefik = Traefik {castle.components.metallb->pool.first()};
+    lockVersion(castle, Product::Traefik);
     return AddedService {GestureText::tr("Add ingress"), u"components.traefik"_s};
 }
 
@@ -107,6 +112,7 @@ Result<AddedService> addCertificates(Castle &castle)
         return isThere();
     }
     castle.components.certManager = CertManager {AcmeIssuer::Staging, kExampleEmail};
+    lockVersion(castle, Product::CertManager);
     return AddedService {GestureText::tr("Add certificates"), u"components.certManager"_s};
 }
 
@@ -115,7 +121,7 @@ Result<AddedService> addFlux(Castle &castle)
     if (!castle.versions.flux.isEmpty() && castle.gitops.workloads) {
         return isThere();
     }
-    addFluxVersion(castle);
+    lockVersion(castle, Product::Flux);
     if (!castle.gitops.workloads) {
         addWorkloads(castle);
     }
@@ -126,12 +132,55 @@ Result<AddedService> addFlux(Castle &castle)
 /// through Flux does anything reach the cluster.
 AddedService addApp(Castle &castle)
 {
-    if (castle.versions.flux.isEmpty() || !castle.gitops.workloads) {
-        (void)addFlux(castle);
-    }
+    (void)addFlux(castle);
     const QString name = freeName(u"app"_s, castle.apps.keys());
     castle.apps.insert(name, App {kFirstImage, {}});
     return {GestureText::tr("Add application %1").arg(name), appPath(name)};
+}
+
+/// One that runs as it is, to be overwritten.
+AddedService addChart(Castle &castle)
+{
+    (void)addFlux(castle);
+    const QString name = freeName(u"chart"_s, castle.charts.keys());
+    castle.charts.insert(
+        name, {u"https://stefanprodan.github.io/podinfo"_s, u"6.9.2"_s, u"podinfo"_s});
+    return {GestureText::tr("Add chart %1").arg(name), chartPath(name)};
+}
+
+/// A component that needs nothing said.
+template <class Component>
+Result<AddedService> addPlain(
+    Castle &castle, std::optional<Component> &component, Product product, const QString &name)
+{
+    if (component) {
+        return isThere();
+    }
+    component.emplace();
+    lockVersion(castle, product);
+    return AddedService {name, u"components."_s + catalogue(product).key};
+}
+
+Result<AddedService> addGateway(Castle &castle, const QString &target)
+{
+    if (!castle.components.traefik) {
+        if (auto added = addIngress(castle, target); !added) {
+            return added;
+        }
+    }
+    return addPlain(castle,
+        castle.components.gatewayApi,
+        Product::GatewayApi,
+        GestureText::tr("Add Gateway API"));
+}
+
+Result<AddedService> addAlerts(Castle &castle)
+{
+    if (castle.components.alerts) {
+        return isThere();
+    }
+    castle.components.alerts.emplace();
+    return AddedService {GestureText::tr("Add alerts"), u"components.alerts"_s};
 }
 
 /// First the one of the castle's own files, then the one that Flux reads.
@@ -166,6 +215,22 @@ Result<AddedService> addService(Castle &castle, PaletteKind kind, const QString 
         return addFlux(castle);
     case PaletteKind::App:
         return addApp(castle);
+    case PaletteKind::Chart:
+        return addChart(castle);
+    case PaletteKind::Gateway:
+        return addGateway(castle, target);
+    case PaletteKind::Metrics:
+        return addPlain(castle,
+            castle.components.metricsServer,
+            Product::MetricsServer,
+            GestureText::tr("Add metrics-server"));
+    case PaletteKind::Monitoring:
+        return addPlain(castle,
+            castle.components.monitoring,
+            Product::Monitoring,
+            GestureText::tr("Add monitoring"));
+    case PaletteKind::Alerts:
+        return addAlerts(castle);
     default:
         return addRepository(castle);
     }

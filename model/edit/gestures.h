@@ -26,6 +26,11 @@ enum class PaletteKind {
     Flux,
     Repository,
     App,
+    Chart,
+    Gateway,
+    Metrics,
+    Monitoring,
+    Alerts,
 };
 
 /// A change that brings a new item, and where that will be found.

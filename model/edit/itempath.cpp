@@ -20,6 +20,10 @@ std::optional<ItemKind> kindOfParts(const QStringList &parts)
         {u"components.metallb"_s, ItemKind::LoadBalancer},
         {u"components.traefik"_s, ItemKind::Ingress},
         {u"components.certManager"_s, ItemKind::Certificates},
+        {u"components.gatewayApi"_s, ItemKind::Gateway},
+        {u"components.metricsServer"_s, ItemKind::Metrics},
+        {u"components.monitoring"_s, ItemKind::Monitoring},
+        {u"components.alerts"_s, ItemKind::Alerts},
         {u"versions.flux"_s, ItemKind::Flux},
         {u"gitops.workloads"_s, ItemKind::Repository},
         {u"gitops.infrastructure"_s, ItemKind::Repository},
@@ -45,6 +49,9 @@ std::optional<ItemKind> kindOfParts(const QStringList &parts)
     }
     if (section == "apps"_L1) {
         return ItemKind::App;
+    }
+    if (section == "charts"_L1) {
+        return ItemKind::Chart;
     }
     const auto it = fixed.constFind(parts.join(u'.'));
     return it == fixed.cend() ? std::nullopt : std::optional(*it);
@@ -85,6 +92,11 @@ QString networkPath(const QString &network)
 QString appPath(const QString &app)
 {
     return joinYamlPath({u"apps"_s, app});
+}
+
+QString chartPath(const QString &chart)
+{
+    return joinYamlPath({u"charts"_s, chart});
 }
 
 std::optional<ItemKind> itemKindAt(const QString &path)

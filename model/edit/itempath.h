@@ -29,6 +29,11 @@ enum class ItemKind {
     Flux, ///< `versions.flux`
     Repository, ///< `gitops.workloads`, `gitops.infrastructure`
     App, ///< `apps.blog`
+    Chart, ///< `charts.podinfo`
+    Gateway, ///< `components.gatewayApi`
+    Metrics, ///< `components.metricsServer`
+    Monitoring, ///< `components.monitoring`
+    Alerts, ///< `components.alerts`
 };
 
 [[nodiscard]] QString providerPath(const QString &provider);
@@ -38,13 +43,14 @@ enum class ItemKind {
 [[nodiscard]] QString machinePath(const QString &group, const QString &machine);
 [[nodiscard]] QString networkPath(const QString &network);
 [[nodiscard]] QString appPath(const QString &app);
+[[nodiscard]] QString chartPath(const QString &chart);
 
 /// What stands at a path; nothing when no item does (`groups.worker.count`).
 [[nodiscard]] std::optional<ItemKind> itemKindAt(const QString &path);
 /// The item that a path belongs to: `groups.worker.addresses.lan` → `groups.worker`. A path that
 /// belongs to no item belongs to the castle (the empty path).
 [[nodiscard]] QString itemOf(const QString &path);
-/// The name of a group, network, provider or app, also of the group that a machine is in.
+/// The name of a group, network, provider, app or chart, also of the group that a machine is in.
 [[nodiscard]] QString keyOf(const QString &path);
 /// The place of a machine in its group, from 1; 0 for a path to anything else.
 [[nodiscard]] int ordinalAt(const QString &path);

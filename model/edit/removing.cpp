@@ -56,6 +56,7 @@ void removeGroup(Castle &castle, const QString &key)
 void removeLoadBalancer(Castle &castle)
 {
     castle.components.metallb.reset();
+    castle.versions.metallb.clear();
     if (castle.components.traefik) {
         castle.components.traefik->address.reset(); // it was one of the pool
     }
@@ -120,6 +121,8 @@ bool exists(Castle &castle, const QString &path, ItemKind kind)
         return castle.networks.contains(keyOf(path));
     case ItemKind::App:
         return castle.apps.contains(keyOf(path));
+    case ItemKind::Chart:
+        return castle.charts.contains(keyOf(path));
     case ItemKind::Group:
         return groupOfItem(castle, path) != nullptr;
     case ItemKind::Machine: {
@@ -152,9 +155,25 @@ void remove(Castle &castle, const QString &path, ItemKind kind)
     case ItemKind::LoadBalancer:
         return removeLoadBalancer(castle);
     case ItemKind::Ingress:
+        castle.versions.traefik.clear();
         return castle.components.traefik.reset();
     case ItemKind::Certificates:
+        castle.versions.certManager.clear();
         return castle.components.certManager.reset();
+    case ItemKind::Gateway:
+        castle.versions.gatewayApi.clear();
+        return castle.components.gatewayApi.reset();
+    case ItemKind::Metrics:
+        castle.versions.metricsServer.clear();
+        return castle.components.metricsServer.reset();
+    case ItemKind::Monitoring:
+        castle.versions.monitoring.clear();
+        return castle.components.monitoring.reset();
+    case ItemKind::Alerts:
+        return castle.components.alerts.reset();
+    case ItemKind::Chart:
+        castle.charts.remove(keyOf(path));
+        return;
     case ItemKind::Flux:
         return removeFlux(castle);
     case ItemKind::Repository:
@@ -193,6 +212,11 @@ Result<DocumentChange> removeItems(const Castle &castle, const QStringList &path
         }
         if (exists(after, path, kind)) {
             remove(after, path, kind);
+            for (HelmChart &chart : after.charts) { // none waits for what is gone
+                if (kind == ItemKind::Chart || path.startsWith(u"components.")) {
+                    chart.after.removeAll(keyOf(path));
+                }
+            }
         }
     }
     keepOtherHosts(castle, after, paths);

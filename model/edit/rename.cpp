@@ -127,6 +127,27 @@ Result<Addition> renameApp(const Castle &castle, const QString &key, const QStri
         appPath(name)};
 }
 
+/// It stays the same chart of its repository, and others go on waiting for it.
+Result<Addition> renameChart(const Castle &castle, const QString &key, const QString &name)
+{
+    if (castle.charts.contains(name)) {
+        return taken(name);
+    }
+    QList<PathEdit> edits;
+    for (const auto &[other, chart] : castle.charts.asKeyValueRange()) {
+        if (const qsizetype place = chart.after.indexOf(key); place >= 0) {
+            edits.append(
+                {u"%1.after.%2"_s.arg(chartPath(other), QString::number(place)), yamlName(name)});
+        }
+        if (other == key && chart.chart.isEmpty() && !chart.repository.startsWith(u"oci://")) {
+            edits.append({chartPath(key) + u".chart"_s, yamlName(key)});
+        }
+    }
+    edits.append({chartPath(key), {}, name});
+    return Addition {
+        {Text::tr("Rename chart %1 to %2", "undo").arg(key, name), edits}, chartPath(name)};
+}
+
 Result<Addition> renameProvider(const Castle &castle, const QString &key, const QString &name)
 {
     if (castle.providers.contains(name)) {
@@ -191,6 +212,9 @@ Result<Addition> renameItem(const Castle &castle, const QString &path, const QSt
     }
     if (kind == ItemKind::App && castle.apps.contains(key)) {
         return renameApp(castle, key, name);
+    }
+    if (kind == ItemKind::Chart && castle.charts.contains(key)) {
+        return renameChart(castle, key, name);
     }
     return failure(ErrorCode::InvalidInput, Text::tr("This item has no name of its own"));
 }

@@ -61,7 +61,7 @@ YamlValue installerRights()
 /// cannot tell does nothing. Source: `helm history` of Helm 3, whose JSON has no blanks.
 QString installerScript(const Castle &castle)
 {
-    const Chart chart = chartsOf(castle).value(u"cilium"_s);
+    const Chart chart = chartOf(castle, Product::Cilium);
     QString from = (chart.isOci() ? QString() : u"cilium --repo "_s) + shellWord(chart.url);
     if (!chart.authority.isEmpty()) {
         from += u" --ca-file /chart/ca.crt"_s;
@@ -80,7 +80,7 @@ helm install cilium %1 --version %2 --namespace kube-system --values /chart/valu
 
 YamlValue installerFiles(const Castle &castle, YamlValue files)
 {
-    if (const QByteArray authority = chartsOf(castle).value(u"cilium"_s).authority;
+    if (const QByteArray authority = chartOf(castle, Product::Cilium).authority;
         !authority.isEmpty()) {
         files.insert(u"ca.crt"_s, QString::fromLatin1(authority));
     }
@@ -133,7 +133,8 @@ YamlValue ciliumValues(const Castle &castle, int machines)
                 u"DAC_OVERRIDE"_s,
                 u"FOWNER"_s,
                 u"SETGID"_s,
-                u"SETUID"_s})},
+                u"SETUID"_s,
+                u"SYSLOG"_s})},
         {u"cleanCiliumState"_s, texts({u"NET_ADMIN"_s, u"SYS_ADMIN"_s, u"SYS_RESOURCE"_s})},
     });
     YamlValue values = map({

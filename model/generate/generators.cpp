@@ -36,7 +36,10 @@ Files talosFiles(const GeneratorInput &input)
 
 constexpr auto kGenerators = std::to_array<Generator>({
     {kInfrastructureFolder, talosFiles},
-    {kWorkloadsFolder, [](const GeneratorInput &in) -> Files { return generateFlux(in.castle); }},
+    {kWorkloadsFolder,
+        [](const GeneratorInput &in) -> Files {
+            return generateFlux(in.castle, {in.fluxManifest});
+        }},
     {kSitesFolder, [](const GeneratorInput &in) -> Files { return generateSites(in.castle); }},
 });
 

@@ -18,6 +18,7 @@ struct GeneratorInput
     CertificateAndKey talosAdmin; ///< the same
     QStringList extraSans {}; ///< as TalosOptions::extraSans
     RegistryLogins logins {}; ///< placeholders in a preview
+    QByteArray fluxManifest {}; ///< as FluxOptions::components; none in a preview
 };
 
 /// What fills one folder of `castello generate`, and of the preview.

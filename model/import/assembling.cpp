@@ -12,6 +12,7 @@
 #include "model/providers/proxmox/freevmids.h"
 #include "model/providers/proxmox/newprovider.h"
 #include "model/providers/proxmox/proxmoxkind.h"
+#include "model/versions/locks.h"
 
 #include <algorithm>
 #include <vector>
@@ -445,7 +446,7 @@ Castle assembleCastle(FoundCluster &found)
     connectAnew(castle, found.leftBehind);
     makeEndpoint(castle, found);
     if (castle.components.longhorn) {
-        addLonghornVersion(castle);
+        lockVersion(castle, Product::Longhorn);
         addLonghornDisks(castle);
     }
     return castle;

@@ -15,6 +15,15 @@ struct FileChange
     friend bool operator==(const FileChange &, const FileChange &) = default;
 };
 
+/// Of a version that stands in the castle and in a file of its repository.
+struct VersionChange
+{
+    QString key; ///< in the castle: `versions.traefik`, `charts.podinfo.version`
+    QString before;
+    QString after;
+    friend bool operator==(const VersionChange &, const VersionChange &) = default;
+};
+
 [[nodiscard]] QString toString(FileChange::Kind kind); ///< stable name: `added`
 
 } // namespace castello

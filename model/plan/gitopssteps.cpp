@@ -75,12 +75,12 @@ bool removesLonghorn(const PlanDraft &draft)
 QStringList partsTakenOut(const PlanDraft &draft)
 {
     const ObservedGitOps &seen = *draft.world.gitOps;
-    const auto wanted = fluxKustomizations(draft.castle);
+    const auto wanted = fluxParts(draft.castle);
     QStringList names;
     if (!wanted || !seen.isConnected || !seen.trouble.isEmpty() || seen.kustomizations.isEmpty()) {
         return names;
     }
-    for (const FluxKustomization &part : *wanted) {
+    for (const FluxPart &part : *wanted) {
         const bool isThere
             = std::ranges::contains(seen.kustomizations, part.name, &ObservedKustomization::name);
         const bool isNew = std::ranges::any_of(seen.changes, [&part](const FileChange &change) {
@@ -109,6 +109,21 @@ void addReasonsOfRelease(PlanDraft &draft)
         draft.plan.notes.append(
             Text::tr("the control planes' configs change so that what installs Cilium there never "
                      "removes one that has run. That restarts nothing"));
+    }
+}
+
+void addVersionsOfGit(PlanDraft &draft)
+{
+    const ObservedGitOps &seen = *draft.world.gitOps;
+    for (const VersionChange &change : seen.takenVersions) {
+        draft.plan.notes.append(Text::tr(
+            "%1 went from %2 to %3 in the workloads repository; the castle's file takes that over")
+                .arg(change.key, change.before, change.after));
+    }
+    for (const VersionChange &change : seen.overruledVersions) {
+        draft.plan.notes.append(Text::tr("%1 was changed in the workloads repository, to %2, and "
+                                         "in the castle; the castle's %3 replaces it")
+                .arg(change.key, change.before, change.after));
     }
 }
 
@@ -144,7 +159,7 @@ Result<void> requireKeptVolumes(const PlanDraft &draft)
 
 void addGitOps(PlanDraft &draft)
 {
-    const auto kustomizations = fluxKustomizations(draft.castle);
+    const auto kustomizations = fluxParts(draft.castle);
     if (!draft.world.gitOps || !kustomizations) {
         return;
     }
@@ -158,6 +173,9 @@ void addGitOps(PlanDraft &draft)
         orderMachinesAfter(draft, pushed);
     } else if (pushes) { // what lives is not held up by Git
         draft.add(makeStep(StepKind::PushWorkloads, castle), machinesSettled);
+    }
+    if (pushes && !seen.takenVersions.isEmpty()) {
+        draft.addOrder(draft.add(makeStep(StepKind::TakeVersions, castle), {}), pushed);
     }
     if (pushes) {
         draft.plan.files = seen.changes;
@@ -174,7 +192,7 @@ void addGitOps(PlanDraft &draft)
         draft.add(makeStep(StepKind::RemoveLonghorn, castle),
             machinesSettled + QList {pushed, connected});
     }
-    for (const FluxKustomization &part : *kustomizations) {
+    for (const FluxPart &part : *kustomizations) {
         if (!draft.has(connected) && isReady(seen, part.name)) {
             continue;
         }
@@ -197,6 +215,10 @@ void addKeeping(PlanDraft &draft)
     const bool keeps = draft.castle.gitops.infrastructure && draft.plan.hasChanges();
     if ((keeps || !draft.world.areSecretsShared) && !draft.has(secrets)) {
         draft.add(makeStep(StepKind::EnsureSecrets, draft.castle.name), {});
+    }
+    const StepId taken = stepId(StepKind::TakeVersions, draft.castle.name);
+    if (draft.has(taken) && draft.has(secrets)) { // which keeps the castle's file in Git
+        draft.addOrder(taken, secrets);
     }
     if (!draft.world.areSecretsShared) {
         draft.plan.notes.append(Text::tr(
@@ -232,6 +254,13 @@ void addGitOpsNotes(PlanDraft &draft)
                 .arg(taken.join(", "_L1)));
     }
     addReasonsOfRelease(draft);
+    draft.plan.notes += seen.reasons;
+    addVersionsOfGit(draft);
+    for (const Diagnostic &finding : seen.findings) {
+        if (finding.severity != Severity::Hint) {
+            draft.plan.notes.append(finding.summary + u". "_s + finding.detail);
+        }
+    }
     if (!seen.keptByHand.isEmpty()) {
         draft.plan.notes.append(
             Text::tr("somebody changed these files of the workloads repository where the castle "

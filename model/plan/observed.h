@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/castle/machine.h"
+#include "model/doctor/fluxdoctor.h"
 #include "model/plan/filechange.h"
 #include "model/plan/hostcapacity.h"
 
@@ -202,6 +203,16 @@ struct ObservedGitOps
     bool isConnected = false; ///< Flux reads the castle's repository
     QList<ObservedKustomization> kustomizations;
     QMap<QString, QString> chartVersions {}; ///< as Helm deployed them; asked unless pushed
+    /// Longhorn's definitions still convert or store v1beta1; asked with the versions.
+    bool hasOldLonghornApi = false;
+    QList<VersionChange> takenVersions {}; ///< of Git, which the castle's file does not have yet
+    QList<VersionChange> overruledVersions {}; ///< of Git, which the castle's replace
+    QStringList reasons {}; ///< why files change although the castle did not; translated
+    /// Objects of the castle that Flux does not apply: `HelmRelease/traefik/traefik`.
+    QStringList missing {};
+    /// The doctor's, of the repository as it will be, about items of the castle; never errors.
+    QList<Diagnostic> findings {};
+    QList<FluxForecast> forecasts {};
     friend bool operator==(const ObservedGitOps &, const ObservedGitOps &) = default;
 };
 

@@ -30,6 +30,7 @@ enum class StepKind {
     FetchKubeconfig,
     AwaitKubernetes, ///< readyz
     AwaitReady, ///< the Kubernetes node is Ready
+    TakeVersions, ///< the castle's file has the versions that were written into Git
     PushWorkloads, ///< the workloads repository has what the castle describes
     InstallFlux, ///< its controllers run, in the castle's version
     ConnectFlux, ///< Flux has its keys and reads the workloads repository

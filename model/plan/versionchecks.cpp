@@ -142,17 +142,44 @@ Result<void> requireStepwiseCharts(const PlanDraft &draft)
     if (!draft.world.gitOps || draft.world.gitOps->isPushed) {
         return {};
     }
-    const QMap<QString, Chart> charts = chartsOf(draft.castle);
     for (const Product which : {Product::Longhorn, Product::Cilium}) {
         const ProductVersions &product = catalogue(which);
-        const Chart wanted = charts.value(product.key);
+        const Chart wanted = chartOf(draft.castle, which);
         const QString living = draft.world.gitOps->chartVersions.value(product.key);
         const QStringList path = product.path(living, wanted.version);
-        if (wanted.isUsed && path.size() > 1 && isOlderVersion(living, wanted.version)) {
+        if (!wanted.isUsed || living.isEmpty()) {
+            continue;
+        }
+        // Source: longhorn-manager 1.12.1, checkLHUpgradePath; Cilium's upgrade guide.
+        if (isOlderVersion(wanted.version, living)
+            && (which == Product::Longhorn || path.size() > 1)) {
+            const bool isOfGit = std::ranges::contains(
+                draft.world.gitOps->takenVersions, wanted.versionKey, &VersionChange::key);
+            return failure(ErrorCode::Conflict,
+                (isOfGit
+                        ? Text::tr("%1 %2 runs, and cannot be downgraded to %3, which the "
+                                   "workloads repository has in the place of %4; revert that there")
+                        : Text::tr("%1 %2 runs, and cannot be downgraded to %3; write %2 as %4"))
+                    .arg(product.title,
+                        living.section(u'+', 0, 0),
+                        wanted.version,
+                        wanted.versionKey));
+        }
+        if (path.size() > 1) {
             return failure(ErrorCode::Conflict,
                 Text::tr("%1 %2 runs, and it is upgraded one minor version at a time: %3. Write "
                          "each, or its newest patch release, as versions.%4 and deploy")
                     .arg(product.title, living, path.join(u" → "), product.key));
+        }
+        if (draft.world.gitOps->hasOldLonghornApi
+            && product.hasFeature(wanted.version, u"onlyV1beta2"_s)) {
+            return failure(ErrorCode::Conflict,
+                Text::tr(
+                    "Longhorn %1 has no API v1beta1, and its upgrade would stop at definitions "
+                    "that still have it (longhorn/longhorn#12812). First move their stored "
+                    "versions to v1beta2, as the important notes of Longhorn 1.10 say, and set "
+                    "spec.conversion of each to {strategy: None}; then deploy again")
+                    .arg(wanted.version));
         }
     }
     return {};

@@ -73,6 +73,8 @@ QString wantedFile(const Castle &castle, const Preview &preview, const QString &
         return item.endsWith("workloads"_L1) ? firstBelow(preview, kWorkloadsFolder) : QString();
     case ItemKind::App:
         return u"workloads/apps/%1/%2/%2.yaml"_s.arg(castle.name, keyOf(item));
+    case ItemKind::Chart:
+        return u"workloads/infrastructure/%1/charts/%2/%2.yaml"_s.arg(castle.name, keyOf(item));
     default:
         break;
     }
@@ -126,6 +128,9 @@ QString itemOfFile(const Castle &castle, const QString &file)
     const QString app = file.startsWith(folder) ? file.section(u'/', 3, 3) : QString();
     if (castle.apps.contains(app)) {
         return appPath(app);
+    }
+    if (file.section(u'/', 1, 3) == u"infrastructure/%1/charts"_s.arg(castle.name)) {
+        return chartPath(file.section(u'/', 4, 4));
     }
     for (const FluxItem &known : kFluxItems) {
         if (file.contains(u'/' + known.component + u'/')) {

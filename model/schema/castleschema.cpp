@@ -179,6 +179,7 @@ FieldKind CastleSchema::kindOf(const Place &place)
         {u"patches"_s, FieldKind::Fixed},
         {u"range"_s, FieldKind::AddressRange},
         {u"recipient"_s, FieldKind::Recipient},
+        {u"values"_s, FieldKind::Fixed},
     };
     static const QHash<QString, FieldKind> byType {
         {u"array"_s, FieldKind::List},

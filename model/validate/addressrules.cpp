@@ -197,6 +197,17 @@ void checkEndpoint(const Castle &castle, Findings &findings)
             {},
             quickfix::addEndpoint(castle));
     }
+    const QString shared = endpoint.vip ? networkOf(castle, *endpoint.vip) : QString();
+    for (const Group &group : castle.groups) {
+        if (group.role == MachineRole::ControlPlane && !shared.isEmpty()
+            && !group.addresses.isEmpty() && !group.addresses.contains(shared)) {
+            findings.error("endpoint-outside",
+                path + QStringList {u"vip"_s},
+                Text::tr("The virtual address is in “%1”, where %2 has no card to hold it; take an "
+                         "address of one of its networks")
+                    .arg(shared, group.key));
+        }
+    }
     if (!endpoint.address) {
         return;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
 #include "model/edit/gestures.h"
+#include "model/generate/flux/fluxcomponents.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
@@ -12,18 +13,6 @@ namespace castello {
 namespace {
 
 using namespace Qt::StringLiterals;
-
-/// Namespaces that have other tenants.
-bool isTakenNamespace(const QString &name)
-{
-    static const QStringList taken {u"default"_s,
-        u"flux-system"_s,
-        u"longhorn-system"_s,
-        u"metallb-system"_s,
-        u"traefik"_s,
-        u"cert-manager"_s};
-    return taken.contains(name) || name.startsWith(u"kube-"_s);
-}
 
 /// Whether the image is the same one at every birth: it has a version, or its hash.
 bool isPinned(const QString &image)
@@ -85,7 +74,7 @@ void checkFollow(const Castle &castle, const QString &app, Findings &findings)
 }
 
 /// Its namespace, its Service and, as `app-NAME`, a label: the narrowest rule of the three.
-void checkName(const QString &name, Findings &findings)
+void checkName(const Castle &castle, const QString &name, Findings &findings)
 {
     constexpr qsizetype kLongest = 59;
     const QStringList path {u"apps"_s, name};
@@ -95,7 +84,7 @@ void checkName(const QString &name, Findings &findings)
             Text::tr("“%1” cannot be the name of an application").arg(name),
             Text::tr("Write up to %1 small letters, digits and dashes, a letter first.")
                 .arg(kLongest));
-    } else if (isTakenNamespace(name)) {
+    } else if (isTakenNamespace(castle, name)) {
         findings.error("app-name",
             path,
             Text::tr("“%1” is the namespace of something else").arg(name),
@@ -114,7 +103,50 @@ quickfix::Fix bringPool(const Castle &castle)
     return bring(castle, PaletteKind::LoadBalancer);
 }
 
+/// `hosts`: those seen so far, and where they lead.
+void checkHost(const Castle &castle,
+    const QStringList &path,
+    const QString &name,
+    QMap<QString, QString> &hosts,
+    Findings &findings)
+{
+    if (name.isEmpty()) {
+        return;
+    }
+    if (!isDnsName(name) || IpAddress::parse(name)) {
+        findings.error("app-host",
+            path,
+            Text::tr("“%1” is no name on the web").arg(name),
+            Text::tr("Write a name, without https:// and without a path."));
+    } else if (hosts.contains(name)) {
+        findings.error("app-host",
+            path,
+            Text::tr("%1 leads to “%2” already").arg(name, hosts.value(name)),
+            Text::tr("Give each application a name of its own on the web."));
+    } else if (!castle.components.traefik) {
+        findings.error("app-host",
+            path,
+            Text::tr("Nothing leads people to %1: the castle has no ingress").arg(name),
+            Text::tr("Add components.traefik, and free addresses of a network as "
+                     "components.metallb.pool."),
+            bring(castle, PaletteKind::Ingress));
+    }
+    hosts.insert(name, path.at(1));
+}
+
 } // namespace
+
+bool isTakenNamespace(const Castle &castle, const QString &name)
+{
+    static const QStringList taken {u"default"_s,
+        u"flux-system"_s,
+        u"longhorn-system"_s,
+        u"metallb-system"_s,
+        u"traefik"_s,
+        u"cert-manager"_s};
+    return taken.contains(name) || name.startsWith(u"kube-"_s)
+        || componentNamespaces(castle).contains(name);
+}
 
 void checkIngress(const Castle &castle, Findings &findings)
 {
@@ -127,50 +159,90 @@ void checkIngress(const Castle &castle, Findings &findings)
     }
 }
 
+void checkGateway(const Castle &castle, Findings &findings)
+{
+    const Components &has = castle.components;
+    if (!has.gatewayApi) {
+        return;
+    }
+    const QStringList path {u"components"_s, u"gatewayApi"_s};
+    const QStringList &hosts = has.gatewayApi->hosts;
+    if (!has.traefik) {
+        findings.warning("gateway",
+            path,
+            Text::tr("Gateway API has its definitions, and no Gateway: the castle has no ingress"),
+            {},
+            bring(castle, PaletteKind::Ingress));
+    } else if (has.certManager && hosts.isEmpty()) {
+        findings.warning("gateway",
+            path,
+            Text::tr(
+                "Traefik redirects to HTTPS, where the Gateway has no listener; write the names "
+                "of your routes as its hosts"));
+    } else if (!has.certManager && !hosts.isEmpty()) {
+        findings.warning("gateway",
+            path,
+            Text::tr("The Gateway's hosts get no certificate: the castle has no cert-manager"),
+            {},
+            bring(castle, PaletteKind::Certificates));
+    }
+    for (qsizetype i = 0; i < hosts.size(); ++i) {
+        const QString &host = hosts.at(i);
+        const QStringList place = path + QStringList {u"hosts"_s, QString::number(i)};
+        const bool isWildcard = host.startsWith(u"*.");
+        if (!isDnsName(host.sliced(isWildcard ? 2 : 0)) || IpAddress::parse(host)) {
+            findings.error("app-host",
+                place,
+                Text::tr("“%1” is no name on the web").arg(host),
+                Text::tr("Write a name, without https:// and without a path."));
+        } else if (isWildcard && has.certManager
+            && has.certManager->challenge == AcmeChallenge::Http) {
+            findings.error("certificate-challenge",
+                place,
+                Text::tr("Let's Encrypt certifies %1 by DNS only; write each name, or set "
+                         "components.certManager.challenge")
+                    .arg(host));
+        }
+    }
+}
+
 void checkApps(const Castle &castle, Findings &findings)
 {
     QMap<QString, QString> hosts;
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
-        checkName(name, findings);
+        checkName(castle, name, findings);
         checkImage(name, app.image, app.follow, findings);
         checkFollow(castle, name, findings);
-        const QStringList host {u"apps"_s, name, u"host"_s};
-        if (app.host.isEmpty()) {
-            continue;
-        }
-        if (!isDnsName(app.host) || IpAddress::parse(app.host)) {
-            findings.error("app-host",
-                host,
-                Text::tr("“%1” is no name on the web").arg(app.host),
-                Text::tr("Write a name, without https:// and without a path."));
-        } else if (hosts.contains(app.host)) {
-            findings.error("app-host",
-                host,
-                Text::tr("%1 leads to “%2” already").arg(app.host, hosts.value(app.host)),
-                Text::tr("Give each application a name of its own on the web."));
-        } else if (!castle.components.traefik) {
-            findings.error("app-host",
-                host,
-                Text::tr("Nothing leads people to %1: the castle has no ingress").arg(app.host),
-                Text::tr("Add components.traefik, and free addresses of a network as "
-                         "components.metallb.pool."),
-                bring(castle, PaletteKind::Ingress));
-        }
-        hosts.insert(app.host, name);
+        checkHost(castle, {u"apps"_s, name, u"host"_s}, app.host, hosts, findings);
     }
-    const Components &components = castle.components;
-    const bool hasComponents
-        = components.longhorn || components.metallb || components.traefik || components.certManager;
-    if (castle.apps.isEmpty() && hasComponents && !castle.gitops.workloads) {
+    if (const auto &monitoring = castle.components.monitoring) {
+        checkHost(castle,
+            {u"components"_s, u"monitoring"_s, u"host"_s},
+            monitoring->host,
+            hosts,
+            findings);
+    }
+    const auto &certificates = castle.components.certManager;
+    if (!hosts.isEmpty() && certificates && certificates->issuer == AcmeIssuer::Staging) {
+        const QStringList issuer {u"components"_s, u"certManager"_s, u"issuer"_s};
+        findings.warning("certificate-staging",
+            issuer,
+            Text::tr("Browsers will warn of %1: its certificate is one of Let's Encrypt's staging")
+                .arg(hosts.firstKey()),
+            Text::tr("Once that one has come, write production."),
+            quickfix::write(issuer, u"production"_s));
+    }
+    const bool hasWorkloads = !castle.apps.isEmpty() || !castle.charts.isEmpty();
+    if (!hasWorkloads && castle.components != Components() && !castle.gitops.workloads) {
         findings.warning("components-without-flux",
             {u"components"_s},
             Text::tr("Nothing installs the components: the castle has no Flux"),
             {},
             bring(castle, PaletteKind::Flux));
     }
-    if (!castle.apps.isEmpty() && !castle.gitops.workloads) {
+    if (hasWorkloads && !castle.gitops.workloads) {
         findings.error("flux-missing",
-            {u"apps"_s},
+            {castle.apps.isEmpty() ? u"charts"_s : u"apps"_s},
             Text::tr("Applications reach the cluster through Flux, which is not there"),
             {},
             bring(castle, PaletteKind::Flux));

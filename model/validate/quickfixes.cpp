@@ -7,6 +7,7 @@
 #include "model/edit/castlechange.h"
 #include "model/edit/freeplaces.h"
 #include "model/edit/gestures.h"
+#include "model/versions/locks.h"
 #include "model/yaml/yamlpath.h"
 
 namespace castello::quickfix {
@@ -110,21 +111,11 @@ Fix addEndpoint(const Castle &castle)
     return address ? ifChanged(Text::tr("Use %1").arg(address->toString()), castle, after) : Fix();
 }
 
-Fix addVersion(const Castle &castle, const QString &component)
+Fix addVersion(const Castle &castle, Product product)
 {
     Castle after = castle;
-    QString version;
-    if (component == u"flux") {
-        addFluxVersion(after);
-        version = after.versions.flux;
-    } else if (component == u"cilium") {
-        addCiliumVersion(after);
-        version = after.versions.cilium;
-    } else {
-        addLonghornVersion(after);
-        version = after.versions.longhorn;
-    }
-    return ifChanged(Text::tr("Use %1").arg(version), castle, after);
+    lockVersion(after, product);
+    return ifChanged(Text::tr("Use %1").arg(versionOf(after, product)), castle, after);
 }
 
 Fix takeFreeAddresses(const Castle &castle, const QString &group, const QString &network)

@@ -4,6 +4,7 @@
 
 #include "model/base/documentchange.h"
 #include "model/castle/addressuse.h"
+#include "model/versions/catalogue.h"
 
 /// What settles a finding, where there is one thing that does. Nothing when there is no room for it
 /// or nothing to do it with.
@@ -24,7 +25,7 @@ using Fix = std::optional<DocumentChange>;
 /// To the first network with room; a network comes with it when there is none.
 [[nodiscard]] Fix connectGroup(const Castle &castle, const QString &group);
 [[nodiscard]] Fix addEndpoint(const Castle &castle);
-[[nodiscard]] Fix addVersion(const Castle &castle, const QString &component);
+[[nodiscard]] Fix addVersion(const Castle &castle, Product product);
 /// Enough addresses for a group, of its own.
 [[nodiscard]] Fix takeFreeAddresses(
     const Castle &castle, const QString &group, const QString &network);

@@ -92,6 +92,13 @@ void checkOffline(const Castle &castle, Findings &findings);
 // apprules.cpp
 void checkIngress(const Castle &castle, Findings &findings);
 void checkApps(const Castle &castle, Findings &findings);
+void checkGateway(const Castle &castle, Findings &findings);
+/// Whether Kubernetes, Flux or a component lives there.
+[[nodiscard]] bool isTakenNamespace(const Castle &castle, const QString &name);
+
+// chartrules.cpp
+void checkCharts(const Castle &castle, Findings &findings);
+void checkObservability(const Castle &castle, Findings &findings);
 
 [[nodiscard]] bool isDnsLabel(QStringView text);
 /// Labels with dots between them: `blog.example.org`.

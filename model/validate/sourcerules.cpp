@@ -38,8 +38,8 @@ QStringList registriesOf(const Castle &castle)
         {u"ghcr.io"_s, true},
         {u"registry.k8s.io"_s, true},
         {u"gcr.io"_s, minorVersion(castle.versions.talos) < 12}, // etcd
-        {u"docker.io"_s, hasCilium || has.longhorn || has.traefik},
-        {u"quay.io"_s, hasCilium || has.metallb || has.certManager},
+        {u"docker.io"_s, hasCilium || has.longhorn || has.traefik || has.monitoring},
+        {u"quay.io"_s, hasCilium || has.metallb || has.certManager || has.monitoring},
     };
     return all.keys(true);
 }

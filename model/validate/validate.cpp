@@ -59,6 +59,9 @@ constexpr std::array kRules {
     checkOffline,
     checkIngress,
     checkApps,
+    checkGateway,
+    checkCharts,
+    checkObservability,
 };
 
 } // namespace

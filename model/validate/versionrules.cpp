@@ -4,7 +4,7 @@
 #include "model/generate/talos/taloscontract.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
-#include "model/versions/catalogue.h"
+#include "model/versions/locks.h"
 #include "model/versions/talosrelease.h"
 
 #include <QRegularExpression>
@@ -57,7 +57,9 @@ QStringList circumstancesOf(const Castle &castle)
     const QMap<QString, bool> all {
         {u"longhorn"_s, castle.components.longhorn.has_value()},
         {u"addressPool"_s, castle.components.metallb.has_value()},
-        {u"charts"_s, castle.components != Components() || castle.cluster.cni == Cni::Cilium},
+        {u"charts"_s,
+            castle.components != Components() || !castle.charts.isEmpty()
+                || castle.cluster.cni == Cni::Cilium},
         {u"dataDisks"_s,
             std::ranges::any_of(
                 castle.groups, [](const Group &group) { return !group.dataDisks.isEmpty(); })},
@@ -109,13 +111,14 @@ void checkVersionForms(const Castle &castle, Findings &findings)
         catalogue(Product::Kubernetes).usual,
         findings);
     checkForm(u"flux"_s, castle.versions.flux, release, catalogue(Product::Flux).usual, findings);
-    checkForm(u"longhorn"_s,
-        castle.versions.longhorn,
-        chart,
-        catalogue(Product::Longhorn).usual,
-        findings);
-    checkForm(
-        u"cilium"_s, castle.versions.cilium, chart, catalogue(Product::Cilium).usual, findings);
+    for (const Product which : kComponentProducts) {
+        const ProductVersions &product = catalogue(which);
+        checkForm(product.key,
+            castle.versions.*lockOf(which),
+            product.usual.startsWith(u'v') ? release : chart,
+            product.usual,
+            findings);
+    }
 }
 
 void checkVersionPairs(const Castle &castle, Findings &findings)
@@ -174,21 +177,21 @@ void checkComponentVersions(const Castle &castle, Findings &findings)
             {u"versions"_s},
             Text::tr("“gitops.workloads” needs Flux; write its version as versions.flux"),
             {},
-            quickfix::addVersion(castle, u"flux"_s));
+            quickfix::addVersion(castle, Product::Flux));
     }
     if (castle.cluster.cni == Cni::Cilium && castle.versions.cilium.isEmpty()) {
         findings.error("version-missing",
             {u"versions"_s},
             Text::tr("“cni: cilium” needs a version; write it as versions.cilium"),
             {},
-            quickfix::addVersion(castle, u"cilium"_s));
+            quickfix::addVersion(castle, Product::Cilium));
     }
     if (castle.components.longhorn && castle.versions.longhorn.isEmpty()) {
         findings.error("version-missing",
             {u"versions"_s},
             Text::tr("“components.longhorn” needs a version; write it as versions.longhorn"),
             {},
-            quickfix::addVersion(castle, u"longhorn"_s));
+            quickfix::addVersion(castle, Product::Longhorn));
     }
 }
 
@@ -203,11 +206,10 @@ void checkReleases(const Castle &castle, Findings &findings)
     if (castle.gitops.workloads) {
         checkRelease(castle, Product::Flux, castle.versions.flux, findings);
     }
-    if (castle.components.longhorn) {
-        checkRelease(castle, Product::Longhorn, castle.versions.longhorn, findings);
-    }
-    if (castle.cluster.cni == Cni::Cilium) {
-        checkRelease(castle, Product::Cilium, castle.versions.cilium, findings);
+    for (const Product product : kComponentProducts) {
+        if (isUsed(castle, product)) {
+            checkRelease(castle, product, versionOf(castle, product), findings);
+        }
     }
 }
 

@@ -31,8 +31,13 @@ QVersionNumber numberOf(QStringView version)
 ProductVersions readProduct(const QJsonObject &all, const QString &key)
 {
     const QJsonValue entry = all[key];
-    ProductVersions product {
-        key, entry[u"title"].toString(), entry[u"usual"].toString(), {}, {}, {}};
+    ProductVersions product {key,
+        entry[u"title"].toString(),
+        entry[u"usual"].toString(),
+        entry[u"assumed"].toString(),
+        {},
+        {},
+        {}};
     for (const QString &version : entry[u"releases"].toObject().keys()) {
         const QJsonValue range = entry[u"releases"][version];
         product.releases.append(
@@ -61,8 +66,9 @@ const QList<ProductVersions> &products()
         const QByteArray text = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
         const QJsonObject all = toJson(readYaml(text).value()).toObject();
         QList<ProductVersions> read;
-        for (const QString &key :
-            u"talos kubernetes flux longhorn cilium metallb traefik certManager"_s.split(u' ')) {
+        const QString keys = u"talos kubernetes flux longhorn cilium metallb traefik certManager "
+                             "metricsServer monitoring gatewayApi"_s;
+        for (const QString &key : keys.split(u' ')) {
             read.append(readProduct(all, key));
         }
         return read;

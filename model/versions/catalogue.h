@@ -9,7 +9,19 @@
 
 namespace castello {
 
-enum class Product { Talos, Kubernetes, Flux, Longhorn, Cilium, MetalLb, Traefik, CertManager };
+enum class Product {
+    Talos,
+    Kubernetes,
+    Flux,
+    Longhorn,
+    Cilium,
+    MetalLb,
+    Traefik,
+    CertManager,
+    MetricsServer,
+    Monitoring,
+    GatewayApi,
+};
 
 struct Release
 {
@@ -34,6 +46,7 @@ struct ProductVersions
     QString key; ///< there, and in a castle's `versions`
     QString title;
     QString usual;
+    QString assumed; ///< of a castle that names none; empty = it must
     QList<Release> releases; ///< one for each minor version, upwards
     QMap<QString, QString> features;
     QList<Advisory> advisories;

@@ -54,8 +54,12 @@ bool isSameWorld(const WorldView &before, const WorldView &now)
 void LiveState::setWorld(std::optional<WorldView> world)
 {
     if (world != m_world) {
+        const QList<Diagnostic> before = findings();
         m_world = std::move(world);
         Q_EMIT worldChanged();
+        if (findings() != before) {
+            Q_EMIT planChanged();
+        }
     }
 }
 
@@ -95,7 +99,9 @@ void LiveState::setPlan(std::optional<Plan> plan)
 
 QList<Diagnostic> LiveState::findings() const
 {
-    return m_planFailure ? m_planFailure->findings : QList<Diagnostic>();
+    const bool hasFlux = m_world && m_world->world.gitOps;
+    return (m_planFailure ? m_planFailure->findings : QList<Diagnostic>())
+        + (hasFlux ? m_world->world.gitOps->findings : QList<Diagnostic>());
 }
 
 void LiveState::setPlanFailure(std::optional<PlanFailure> failure)
@@ -260,6 +266,20 @@ QStringList LiveState::wordsOfService(const QString &item) const
         }
     }
     return words;
+}
+
+std::optional<std::chrono::seconds> LiveState::forecastOf(const QString &item) const
+{
+    if (m_world && m_world->world.gitOps && stateOfService(item) == ItemState::Planned) {
+        const QString name
+            = itemKindAt(item) == ItemKind::App ? u"app-"_s + keyOf(item) : keyOf(item);
+        for (const FluxForecast &forecast : m_world->world.gitOps->forecasts) {
+            if (forecast.name == name) {
+                return forecast.time;
+            }
+        }
+    }
+    return std::nullopt;
 }
 
 const ObservedVm *LiveState::vmOf(const MachineId &machine) const

@@ -77,7 +77,7 @@ public:
     [[nodiscard]] bool isPlanCurrent() const { return m_isPlanCurrent; }
     /// Set until the next plan or the next edit of the castle.
     [[nodiscard]] const std::optional<PlanFailure> &planFailure() const { return m_planFailure; }
-    /// Its findings.
+    /// Its findings, and the doctor's about the workloads repository; they change with planChanged.
     [[nodiscard]] QList<Diagnostic> findings() const;
     [[nodiscard]] const QHash<StepId, StepProgress> &progress() const { return m_progress; }
     [[nodiscard]] bool isRunning() const { return m_isRunning; }
@@ -99,6 +99,8 @@ public:
     [[nodiscard]] ItemState stateOfService(const QString &item) const;
     /// What Flux says of it, a line each; empty = nothing is known.
     [[nodiscard]] QStringList wordsOfService(const QString &item) const;
+    /// Of an application or a chart that is to be created: how long after Flux it will answer.
+    [[nodiscard]] std::optional<std::chrono::seconds> forecastOf(const QString &item) const;
     /// The machine's VM, when there is one that is ours.
     [[nodiscard]] const ObservedVm *vmOf(const MachineId &machine) const;
 

@@ -53,12 +53,18 @@ class ComeAndGo(SampleCase):
         type(self).first = first
         self.assertIn("first deploy", self.keyed("secrets", "export", first).err)
         folder = first.parent / "generated"
+        self.bench.keep_flux_release()
         written = []
         for _ in range(2):  # the second time nothing changes
             self.assertNotIn("eft alone", self.ok(self.keyed("generate", first)).err)
             written.append({path: path.read_bytes() for path in folder.rglob("*") if path.is_file()})
         self.assertTrue(written[0])
         self.assertEqual(written[0], written[1])
+        self.assertIn(folder / "workloads/clusters/tazlab/flux-system/gotk-components.yaml", written[0])
+        self.ok(self.bench.run("set", first, "sources.fluxReleases", "https://127.0.0.1:1/flux"))
+        told = self.ok(self.keyed("generate", first)).err
+        self.assertIn("“flux bootstrap” write", told)
+        self.assertNotIn("No longer part", told)
         exported = self.ok(self.keyed("secrets", "export", first)).out
         self.assertIn("trustdinfo:", exported)
         clear = self.bench.folder / "secrets.yaml"

@@ -111,6 +111,16 @@ class FirstCastle(SampleCase):
         self.ok(self.bench.run("destroy", self.castle, "--yes", *on_lab()))
         self.assertEqual(list(self.boots()), [421])
 
+    def test_a_rebirth_keeps_the_authority_of_old_kubeconfigs(self):
+        def authority():
+            return re.search(r"certificate-authority-data: \S+", self.ok(self.bench.run("kubeconfig", self.castle, *on_lab())).out)[0]
+
+        before = authority()
+        self.ok(self.bench.run("set", self.castle, "groups.worker.count", "0"))
+        self.ok(self.bench.run("set", self.castle, "gitops", "{}"))
+        self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))  # which talks to the cluster under that authority
+        self.assertEqual(authority(), before)
+
 
 if __name__ == "__main__":
     unittest.main(failfast=True)

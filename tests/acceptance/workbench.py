@@ -100,6 +100,12 @@ class Workbench:
         shutil.copyfile(SAMPLE, copy)
         return copy
 
+    def keep_flux_release(self):
+        """So that `generate` outside of the lab does not ask the internet for it."""
+        kept = self.folder / "cache/castello/flux/v2.9.4.yaml"
+        kept.parent.mkdir(parents=True, exist_ok=True)
+        kept.write_text("# Flux Version: v2.9.4\n")
+
     def stop(self):
         lab = self.lab_process()
         self.lab("stop")

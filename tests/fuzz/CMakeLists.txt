@@ -78,6 +78,9 @@ castello_add_fuzzer(fuzz_importcastle LIBRARY castello_model INPUTS 45000
         model/import/importcastle.cpp model/import/machineconfigs.cpp model/import/remainder.cpp
         model/import/talhelper.cpp model/import/patchsecrets.cpp model/import/talosparts.cpp
         model/import/terraform.cpp model/import/terraformvalues.cpp model/import/terraformvm.cpp)
+castello_add_fuzzer(fuzz_fluxdoctor LIBRARY castello_model INPUTS 5000
+    SOURCES model/doctor/fluxchecks.cpp model/doctor/fluxdoctor.cpp model/doctor/fluxneeds.cpp model/doctor/fluxorder.cpp
+        model/doctor/fluxunits.cpp model/generate/flux/manifestfolder.cpp)
 castello_add_fuzzer(fuzz_knownhosts LIBRARY castello_git INPUTS 1000000
     SOURCES backends/git/knownhosts.cpp)
 castello_add_fuzzer(fuzz_gitconfig LIBRARY castello_git INPUTS 20000

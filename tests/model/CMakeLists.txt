@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 add_subdirectory(base)
 add_subdirectory(castle)
+add_subdirectory(doctor)
 add_subdirectory(document)
 add_subdirectory(edit)
 add_subdirectory(generate)

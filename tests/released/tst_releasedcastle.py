@@ -88,6 +88,7 @@ class KeptFiles(unittest.TestCase):
         before = self.content()
         by_hand = pathlib.Path("generated/workloads/apps/base/kustomization.yaml")
         (self.folder / by_hand).write_bytes(before[by_hand] + b"# mine\n")
+        self.bench.keep_flux_release()
         told = json.loads(self.run_with_key("generate", self.castle, "--out", self.folder / "generated", "--json"))
         self.assertEqual(told["leftAlone"], ["workloads/apps/base/kustomization.yaml"], told)
         self.assertEqual(told["outdated"], [])

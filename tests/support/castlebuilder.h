@@ -84,6 +84,26 @@ public:
         m_castle.components.certManager = CertManager {AcmeIssuer::Staging, u"taz@example.org"_s};
         return *this;
     }
+    /// What everybody has, and two charts of which one waits for the other.
+    CastleBuilder &extras()
+    {
+        using namespace Qt::StringLiterals;
+        m_castle.components.metricsServer.emplace();
+        m_castle.components.alerts.emplace();
+        m_castle.components.monitoring = Monitoring {u"grafana.example.org"_s};
+        m_castle.components.gatewayApi = GatewayApi {{u"shop.example.org"_s}};
+        m_castle.charts = {
+            {u"agenda"_s,
+                {.repository = u"oci://ghcr.io/tazlab/charts/agenda"_s,
+                    .version = u"2.0.0"_s,
+                    .after = {u"notes"_s, u"certManager"_s}}},
+            {u"notes"_s,
+                {.repository = u"https://charts.example.org"_s,
+                    .version = u"1.0.0"_s,
+                    .values = YamlValue::mapping({{u"title"_s, u"no"_s}})}},
+        };
+        return *this;
+    }
     [[nodiscard]] Castle castle() const { return m_castle; }
 
 private:

@@ -2,12 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
+#include "app/cli/showdoctor.h"
 #include "app/cli/showstatus.h"
 #include "backends/engine/flux/fluxcontrol.h"
 #include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/flux/workloads.h"
 #include "backends/engine/observer.h"
 #include "model/base/text.h"
+#include "model/doctor/fluxunits.h"
+#include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/imageupdates.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -87,6 +93,28 @@ Async<int> fluxReconcile(Arguments arguments, const Console *console, std::stop_
 Async<int> fluxDiff(Arguments arguments, const Console *console, std::stop_token stop)
 {
     return order(FluxOrder::Compare, std::move(arguments), console, std::move(stop));
+}
+
+Async<int> fluxDoctor(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    const QString place = arguments.positional.first();
+    QStringList folders = arguments.positional.sliced(1);
+    if (QFileInfo(place).isDir()) {
+        const QMap<QString, QByteArray> files = readRepositoryFolder(place);
+        co_return showDoctor(
+            *console, files, folders.isEmpty() ? clusterFolders(files) : folders, place);
+    }
+    CASTELLO_CO_TRY(site, openWithFlux(arguments, console, stop, openSite)); // as for a comparison
+    CASTELLO_CO_TRY(files, fetchWorkloads(site, stop));
+    if (files.branch.isEmpty()) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("the workloads repository is empty; deploy first, or name the folder that "
+                     "“castello generate” writes"));
+    }
+    co_return showDoctor(*console,
+        files.branch,
+        folders.isEmpty() ? QStringList {clusterFolder(site->castle)} : folders,
+        {});
 }
 
 Async<int> fluxSuspend(Arguments arguments, const Console *console, std::stop_token stop)

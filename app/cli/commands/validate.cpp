@@ -10,28 +10,6 @@ namespace castello::cli {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QString severityName(Severity severity)
-{
-    return severity == Severity::Error  ? u"error"_s
-        : severity == Severity::Warning ? u"warning"_s
-                                        : u"hint"_s;
-}
-
-QJsonObject toJson(const Diagnostic &diagnostic)
-{
-    return {{u"severity"_s, severityName(diagnostic.severity)},
-        {u"rule"_s, diagnostic.rule},
-        {u"subject"_s, diagnostic.subject},
-        {u"line"_s, diagnostic.position.line},
-        {u"column"_s, diagnostic.position.column},
-        {u"summary"_s, diagnostic.summary},
-        {u"detail"_s, diagnostic.detail}};
-}
-
-} // namespace
-
 Async<int> validate(Arguments arguments, const Console *console, std::stop_token)
 {
     const QString path = arguments.positional.first();
@@ -42,7 +20,7 @@ Async<int> validate(Arguments arguments, const Console *console, std::stop_token
     console->show(document->diagnostics(), path);
     QJsonArray findings;
     for (const Diagnostic &diagnostic : document->diagnostics()) {
-        findings.append(toJson(diagnostic));
+        findings.append(diagnosticToJson(diagnostic));
     }
     console->printJson({{u"diagnostics"_s, findings}});
     if (hasErrors(document->diagnostics())) {

@@ -9,6 +9,7 @@
 #include "model/yaml/yamlpath.h"
 
 #include <algorithm>
+#include "app/widgets/itemmarks.h"
 
 namespace castello {
 
@@ -227,35 +228,12 @@ QString nameHelp(ItemKind kind)
     case ItemKind::App:
         return Text::tr("Its namespace on the cluster too. Under a new name it is another "
                         "application, which does not see what the old one stored.");
+    case ItemKind::Chart:
+        return Text::tr(
+            "Its release on the cluster, and its namespace unless another is given. Under "
+            "a new name it is installed anew, and does not see what the old one stored.");
     default:
         return Text::tr("What groups call this provider: NAME/HOST.");
-    }
-}
-
-QString iconOf(ItemKind kind, const Group *group)
-{
-    switch (kind) {
-    case ItemKind::Group:
-        return group && group->role == MachineRole::ControlPlane ? u"controlplane"_s : u"worker"_s;
-    case ItemKind::Network:
-    case ItemKind::Endpoint:
-        return u"network"_s;
-    case ItemKind::Longhorn:
-        return u"storage"_s;
-    case ItemKind::LoadBalancer:
-        return u"loadbalancer"_s;
-    case ItemKind::Ingress:
-        return u"ingress"_s;
-    case ItemKind::Certificates:
-        return u"certificate"_s;
-    case ItemKind::Flux:
-        return u"flux"_s;
-    case ItemKind::Repository:
-        return u"repository"_s;
-    case ItemKind::App:
-        return u"app"_s;
-    default:
-        return u"host"_s;
     }
 }
 
@@ -264,13 +242,14 @@ InspectorForm sectionForm(
     const Castle &castle, const CastleSchema &schema, const QString &path, ItemKind kind)
 {
     const bool hasName = kind == ItemKind::Group || kind == ItemKind::Network
-        || kind == ItemKind::Provider || kind == ItemKind::App;
+        || kind == ItemKind::Provider || kind == ItemKind::App || kind == ItemKind::Chart;
     const QString kindTitle = titleAt(schema, path);
     const QString name = hasName ? itemName(path) : kindTitle;
     const FormMaker maker(castle, schema, name);
+    const Group *group = castle.findGroup(itemName(path));
     InspectorForm form {name,
         kindTitle,
-        iconOf(kind, castle.findGroup(itemName(path))),
+        itemIcon(kind, group ? group->role : MachineRole::Worker),
         helpAt(schema, path),
         {{{}, {}}}};
     QList<FormField> &fields = form.sections.first().fields;
@@ -278,12 +257,11 @@ InspectorForm sectionForm(
         fields.append(maker.name(path, nameHelp(kind)));
     }
     fields += maker.section(path);
-    const QString version = kind == ItemKind::Longhorn ? u"longhorn"_s
-        : kind == ItemKind::Flux                       ? u"flux"_s
-                                                       : QString();
-    if (!version.isEmpty()) {
-        const QString at = u"versions."_s + version;
-        FormField row = maker.field(*schema.field(at.split(u'.')), u"version"_s, at);
+    // With Cilium the load balancer has no chart.
+    const QString at = u"versions."_s + keyOf(path);
+    const bool isCiliums = kind == ItemKind::LoadBalancer && castle.cluster.cni == Cni::Cilium;
+    if (const auto version = hasName || isCiliums ? std::nullopt : schema.field(at.split(u'.'))) {
+        FormField row = maker.field(*version, u"version"_s, at);
         row.label = row.target.field.title = Text::tr("Version");
         fields.append(row);
     }
@@ -328,6 +306,7 @@ bool isThere(const Castle &castle, const QString &path)
         && (!path.startsWith(u"groups.") || castle.findGroup(key))
         && (!path.startsWith(u"networks.") || castle.networks.contains(key))
         && (!path.startsWith(u"apps.") || castle.apps.contains(key))
+        && (!path.startsWith(u"charts.") || castle.charts.contains(key))
         && (!path.startsWith(u"providers.") || castle.providers.contains(key));
 }
 

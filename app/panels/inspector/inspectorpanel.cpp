@@ -292,7 +292,7 @@ void InspectorPanel::showActions()
     const bool canAct = m_workspace->session.isReadable();
     const auto kind = itemKindAt(paths.value(0)).value_or(ItemKind::Castle);
     const bool canBeMany = kind == ItemKind::Group || kind == ItemKind::Network
-        || kind == ItemKind::Host || kind == ItemKind::App;
+        || kind == ItemKind::Host || kind == ItemKind::App || kind == ItemKind::Chart;
     const auto page = providerPage(*m_workspace, paths.value(0));
     m_open->setVisible(paths.size() == 1 && (kind == ItemKind::Machine || kind == ItemKind::Host));
     m_open->setText(providerPageText(*m_workspace, paths.value(0)));

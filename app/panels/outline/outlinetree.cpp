@@ -168,6 +168,25 @@ QList<OutlineItem> componentItems(const Components &components)
                 ? Text::tr("production", "issuer of certificates")
                 : Text::tr("staging", "issuer of certificates")));
     }
+    if (components.gatewayApi) {
+        items.append(item(ItemKind::Gateway,
+            u"components.gatewayApi"_s,
+            u"Gateway API"_s,
+            components.gatewayApi->hosts.join(u", ")));
+    }
+    if (components.metricsServer) {
+        items.append(
+            item(ItemKind::Metrics, u"components.metricsServer"_s, u"metrics-server"_s, {}));
+    }
+    if (components.monitoring) {
+        items.append(item(ItemKind::Monitoring,
+            u"components.monitoring"_s,
+            Text::tr("Monitoring"),
+            components.monitoring->host));
+    }
+    if (components.alerts) {
+        items.append(item(ItemKind::Alerts, u"components.alerts"_s, Text::tr("Alerts"), {}));
+    }
     return items;
 }
 
@@ -176,6 +195,9 @@ QList<OutlineItem> appItems(const Castle &castle)
     QList<OutlineItem> items;
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
         items.append(item(ItemKind::App, appPath(name), name, app.host));
+    }
+    for (const auto &[name, chart] : castle.charts.asKeyValueRange()) {
+        items.append(item(ItemKind::Chart, chartPath(name), name, chart.version));
     }
     return items;
 }
@@ -259,6 +281,8 @@ QString spokenLabel(const OutlineItem &item)
         return Text::tr("Repository %1").arg(item.label);
     case ItemKind::App:
         return Text::tr("Application %1").arg(item.label);
+    case ItemKind::Chart:
+        return Text::tr("Chart %1").arg(item.label);
     default:
         return item.label; // says what it is
     }

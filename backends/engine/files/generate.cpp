@@ -4,10 +4,13 @@
 
 #include "backends/engine/files/registrylogins.h"
 #include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/flux/workloads.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
+#include "model/generate/flux/fluxmanifest.h"
+#include "model/generate/flux/generateflux.h"
 #include "model/generate/generators.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/generatetalos.h"
@@ -51,11 +54,26 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
     CASTELLO_CO_TRY(cluster, locate(site, stop));
     CASTELLO_CO_CHECK(loadRegistryLogins(site));
+    FolderFindings all;
+    Result<QByteArray> flux;
+    if (site->workloads) {
+        flux = co_await publishedFluxManifest(site, stop);
+    }
+    if (!flux && flux.error().code == ErrorCode::Cancelled) {
+        co_return std::unexpected(flux.error());
+    }
+    if (!flux) {
+        all.remarks.append(
+            Text::tr("Flux's own manifest could not be fetched: %1. Generate again later, or let "
+                     "“flux bootstrap” write %2.")
+                .arg(flux.error().toString(), kWorkloadsFolder + fluxManifestPath(site->castle)));
+    }
     const GeneratorInput input {cluster->castle,
         site->access().bundle,
         talosAdminFor(*site, QDir(folder).filePath(kInfrastructureFolder), encryption),
         site->extraSubjectNames,
-        site->secrets->logins};
+        site->secrets->logins,
+        flux.value_or(QByteArray())};
     QList<std::pair<QString, QList<GeneratedFile>>> made; // all, before anything is written
     for (const Generator &generator : generators()) {
         const auto files = generator.generate(input);
@@ -64,7 +82,6 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
         }
         made.append({generator.folder, *files});
     }
-    FolderFindings all;
     for (const auto &[repository, files] : std::as_const(made)) {
         const auto findings = updateGeneratedFolder(
             QDir(folder).filePath(repository), site->castleId, files, encryption);
@@ -75,7 +92,9 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
             all.leftAlone.append(repository + path);
         }
         for (const QString &path : findings->outdated) {
-            all.outdated.append(repository + path);
+            if (flux || !path.endsWith(kFluxManifestName)) {
+                all.outdated.append(repository + path);
+            }
         }
     }
     co_return all;

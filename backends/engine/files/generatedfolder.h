@@ -13,6 +13,7 @@ struct FolderFindings
 {
     QStringList leftAlone; ///< somebody else wrote or changed them
     QStringList outdated; ///< as we wrote them, but the castle has them no more
+    QStringList remarks {}; ///< translated: what could not be written, and how to get it
     friend bool operator==(const FolderFindings &, const FolderFindings &) = default;
 };
 

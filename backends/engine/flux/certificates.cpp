@@ -6,7 +6,7 @@
 #include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
-#include "model/generate/flux/fluxcomponents.h"
+#include "model/generate/flux/ingresscomponents.h"
 #include "model/yaml/yamljson.h"
 
 #include <QDir>

@@ -5,7 +5,9 @@
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/generate/flux/fluxobjects.h"
 #include "model/generate/flux/manifestfolder.h"
+#include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
@@ -161,7 +163,7 @@ QString obstacleIn(const QJsonObject &spec)
              u"nameSuffix"_s,
              u"targetNamespace"_s,
              u"commonMetadata"_s}) {
-        if (spec.contains(key)) {
+        if (spec.contains(key) && spec[key] != toJson(dataKeepingPatches())) { // which only add
             return Text::tr("it uses %1").arg(key);
         }
     }

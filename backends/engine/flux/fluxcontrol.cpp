@@ -38,9 +38,7 @@ bool isMeant(const QString &kustomization, const QString &part)
 /// The Kustomizations on the cluster that are meant.
 Async<QStringList> partsMeant(KubernetesObjects objects, QString part, std::stop_token stop)
 {
-    KubernetesRef all = fluxKustomization();
-    all.name.clear();
-    CASTELLO_CO_TRY(found, objects.list(all, stop));
+    CASTELLO_CO_TRY(found, objects.list(fluxKustomization({}), stop));
     QStringList names;
     for (const QJsonObject &one : std::as_const(found)) {
         names.append(refOf(one).name);

@@ -3,8 +3,10 @@
 #include "backends/engine/flux/fluxstate.h"
 
 #include "backends/engine/flux/certificates.h"
+#include "backends/engine/flux/examination.h"
+#include "backends/engine/flux/inventory.h"
 #include "backends/engine/flux/longhorn.h"
-#include "backends/engine/flux/workloads.h"
+#include "backends/engine/site.h"
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/yaml/yamljson.h"
@@ -66,26 +68,10 @@ bool isRunning(const QJsonObject &found, const QJsonObject &told)
 }
 
 /// Whether Flux would still take away what the castle has it keep.
-bool isOutgrown(const QJsonObject &kustomization, const QList<FluxKustomization> &wanted)
+bool isOutgrown(const QJsonObject &kustomization, const QList<FluxPart> &wanted)
 {
-    const auto part
-        = std::ranges::find(wanted, refOf(kustomization).name, &FluxKustomization::name);
+    const auto part = std::ranges::find(wanted, refOf(kustomization).name, &FluxPart::name);
     return part != wanted.cend() && !part->prunes && kustomization["spec"_L1]["prune"_L1].toBool();
-}
-
-Async<QList<ObservedKustomization>> partsOf(
-    ClusterPointer cluster, KubernetesObjects objects, QString revision, std::stop_token stop)
-{
-    const auto wanted = fluxKustomizations(cluster->castle);
-    KubernetesRef all = fluxKustomization();
-    all.name.clear();
-    CASTELLO_CO_TRY(found, objects.list(all, stop));
-    QList<ObservedKustomization> parts;
-    for (const QJsonObject &one : std::as_const(found)) {
-        parts.append(stateOf(one, revision));
-        parts.last().isOutgrown = isOutgrown(one, wanted.value_or(QList<FluxKustomization>()));
-    }
-    co_return parts;
 }
 
 /// A Longhorn that the castle does without is a part all the same while it is there, with or
@@ -121,6 +107,12 @@ Async<void> observeCharts(KubernetesObjects objects, ObservedGitOps *seen, std::
                 break;
             }
         }
+    }
+    const QString longhorn = seen->chartVersions.value(u"longhorn"_s);
+    if (!longhorn.isEmpty()
+        && !catalogue(Product::Longhorn).hasFeature(longhorn, u"onlyV1beta2"_s)) {
+        CASTELLO_CO_TRY(isOld, hasOldLonghornApi(objects, stop));
+        seen->hasOldLonghornApi = isOld;
     }
     co_return {};
 }
@@ -158,7 +150,7 @@ Async<void> observeCluster(
     co_return {};
 }
 
-Async<QList<ObservedKustomization>> partsNow(ClusterPointer cluster, std::stop_token stop)
+Async<void> observeParts(ClusterPointer cluster, ObservedGitOps *seen, std::stop_token stop)
 {
     const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
@@ -166,13 +158,18 @@ Async<QList<ObservedKustomization>> partsNow(ClusterPointer cluster, std::stop_t
     }
     const KubernetesObjects objects = kubernetes->objects();
     CASTELLO_CO_TRY(source, objects.read(fluxSource(), stop));
-    CASTELLO_CO_TRY(
-        parts, partsOf(cluster, objects, source ? revisionOf(*source) : QString(), stop));
-    const auto marked = co_await markRefusedCertificates(cluster, objects, &parts, stop);
-    if (!marked && marked.error().code == ErrorCode::Cancelled) {
-        co_return std::unexpected(marked.error());
+    CASTELLO_CO_TRY(found, objects.list(fluxKustomization({}), stop));
+    const QList<FluxPart> wanted = fluxParts(cluster->castle).value_or(QList<FluxPart>());
+    for (const QJsonObject &one : std::as_const(found)) {
+        seen->kustomizations.append(stateOf(one, source ? revisionOf(*source) : QString()));
+        seen->kustomizations.last().isOutgrown = isOutgrown(one, wanted);
     }
-    co_return parts;
+    seen->missing = missingObjects(cluster->castle, found);
+    if (!source) {
+        seen->missing.prepend(u"GitRepository/%1/%1"_s.arg(kSystem));
+    }
+    CASTELLO_CO_CHECK(markRefusedCertificates(cluster, objects, &seen->kustomizations, stop));
+    co_return {};
 }
 
 } // namespace
@@ -199,8 +196,9 @@ bool isSuspended(const QJsonObject &object)
 
 ObservedKustomization stateOf(const QJsonObject &kustomization, const QString &revision)
 {
-    const bool isOfRevision
-        = kustomization["status"_L1]["lastAppliedRevision"_L1].toString() == revision;
+    const QJsonValue source = kustomization[u"spec"][u"sourceRef"];
+    const bool isOfRevision = source[u"kind"] != fluxSource().kind || source[u"name"] != kSystem
+        || kustomization[u"status"][u"lastAppliedRevision"].toString() == revision;
     const QString name = kustomization["metadata"_L1]["name"_L1].toString();
     if (isSuspended(kustomization)) {
         return {name, true, Text::tr("rests: somebody told Flux to leave it as it is"), true};
@@ -259,14 +257,24 @@ Result<QList<QJsonObject>> objectsIn(const QByteArray &yaml)
     return objects;
 }
 
-Async<void> observeGitOps(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
+Async<void> observeGitOps(ClusterPointer cluster,
+    Result<WorkloadsFiles> files,
+    ObservedWorld *world,
+    std::stop_token stop)
 {
     ObservedGitOps seen = world->gitOps.value_or(ObservedGitOps());
-    const auto update = co_await prepareWorkloads(cluster->site, stop);
+    Result<WorkloadsUpdate> update
+        = files.transform([](const auto &) { return WorkloadsUpdate(); });
+    if (files) {
+        update = co_await prepareWorkloads(cluster->site, *files, stop);
+    }
     if (update) {
         seen.isPushed = !update->isNeeded();
         seen.changes = update->changes;
         seen.keptByHand = update->keptByHand;
+        seen.takenVersions = cluster->site->takenVersions;
+        seen.overruledVersions = update->overruled;
+        examineUpdate(*cluster->site, files->branch, update->after, seen);
     } else if (update.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(update.error());
     } else {
@@ -297,12 +305,12 @@ Async<void> observeFluxParts(
     ClusterPointer cluster, bool isKubernetesReachable, ObservedGitOps *seen, std::stop_token stop)
 {
     seen->kustomizations.clear();
+    seen->missing.clear();
     if (isKubernetesReachable) {
-        const auto parts = co_await partsNow(cluster, stop);
-        if (!parts && parts.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(parts.error());
+        const auto observed = co_await observeParts(cluster, seen, stop);
+        if (!observed && observed.error().code == ErrorCode::Cancelled) {
+            co_return std::unexpected(observed.error());
         }
-        seen->kustomizations = parts.value_or(QList<ObservedKustomization>());
     }
     co_return {};
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/engine/cluster.h"
+#include "backends/engine/flux/workloads.h"
 #include "backends/kubernetes/kubernetesobjects.h"
 
 #include <QJsonObject>
@@ -21,8 +22,8 @@ namespace castello {
 /// Whether a person told Flux to leave it as it is.
 [[nodiscard]] bool isSuspended(const QJsonObject &object);
 
-/// Whether a Kustomization has brought about everything of a revision. One that is suspended counts
-/// as if it had: nothing will come of waiting.
+/// Whether a Kustomization has brought about everything of a revision, or of its own other source.
+/// One that is suspended counts as if it had: nothing will come of waiting.
 [[nodiscard]] ObservedKustomization stateOf(
     const QJsonObject &kustomization, const QString &revision);
 
@@ -36,10 +37,12 @@ namespace castello {
 
 /// How far repository and cluster are: completes world->gitOps, for a deploy. What cannot be read
 /// is told in it and is no error. Errors: Cancelled.
-[[nodiscard]] Async<void> observeGitOps(
-    ClusterPointer cluster, ObservedWorld *world, std::stop_token stop);
+[[nodiscard]] Async<void> observeGitOps(ClusterPointer cluster,
+    Result<WorkloadsFiles> files,
+    ObservedWorld *world,
+    std::stop_token stop);
 
-/// Only how far Flux is with its parts, for a display. Errors: Cancelled.
+/// Only how far Flux is with its parts and what they lack, for a display. Errors: Cancelled.
 [[nodiscard]] Async<void> observeFluxParts(
     ClusterPointer cluster, bool isKubernetesReachable, ObservedGitOps *seen, std::stop_token stop);
 

@@ -5,6 +5,10 @@
 #include "model/base/text.h"
 #include "model/base/units.h"
 
+#include <QJsonArray>
+
+#include <algorithm>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -62,6 +66,17 @@ Async<QString> longhornVolumes(KubernetesObjects objects, std::stop_token stop)
     }
     names.sort();
     co_return names.isEmpty() ? Text::tr("no volume") : names.join(", "_L1);
+}
+
+Async<bool> hasOldLonghornApi(KubernetesObjects objects, std::stop_token stop)
+{
+    const KubernetesRef kind {u"apiextensions.k8s.io/v1"_s, u"CustomResourceDefinition"_s};
+    CASTELLO_CO_TRY(definitions, objects.list(kind, stop));
+    co_return std::ranges::any_of(definitions, [](const QJsonObject &definition) {
+        return definition[u"spec"][u"group"] == "longhorn.io"_L1
+            && (definition[u"spec"][u"conversion"][u"strategy"] == "Webhook"_L1
+                || definition[u"status"][u"storedVersions"].toArray().contains(u"v1beta1"_s));
+    });
 }
 
 } // namespace castello

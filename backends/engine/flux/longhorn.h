@@ -20,6 +20,10 @@ namespace castello {
 [[nodiscard]] Async<void> allowLonghornsEnd(
     KubernetesObjects objects, bool isAllowed, std::stop_token stop);
 
+/// Whether one of its definitions stores v1beta1 or converts by a webhook, at which an upgrade to
+/// 1.10 stops. Source: longhorn/longhorn#11886 and #12812.
+[[nodiscard]] Async<bool> hasOldLonghornApi(KubernetesObjects objects, std::stop_token stop);
+
 /// Everything that is lost without it, by claim and size, translated.
 [[nodiscard]] Async<QString> longhornVolumes(KubernetesObjects objects, std::stop_token stop);
 

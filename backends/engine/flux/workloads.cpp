@@ -3,12 +3,18 @@
 #include "backends/engine/flux/workloads.h"
 
 #include "backends/engine/site.h"
+#include "model/base/text.h"
+#include "model/document/castledocument.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/generate/flux/renovate.h"
+#include "model/yaml/yamlpath.h"
 
 #include <QDir>
 #include <QFile>
 #include <QSaveFile>
+
+#include <algorithm>
 
 namespace castello {
 
@@ -38,63 +44,126 @@ void keepManifest(const QString &path, const QByteArray &manifest)
     }
 }
 
-QString manifestPath(const Site &site)
+/// From the nearest place that has it; as it was generated before what a person made of that.
+Async<QByteArray> releaseManifest(SitePointer site, WorkloadsFiles files, std::stop_token stop)
 {
-    return fluxSystemFolder(site.castle) + u'/' + kFluxManifestName;
+    const QString path = fluxManifestPath(site->castle);
+    QByteArrayList nearby {files.generated.value(path)};
+    if (!nearby.first().isEmpty()) { // else Git's is of `flux bootstrap`, and may lack controllers
+        nearby.append(files.branch.value(path));
+    }
+    for (const QByteArray &file : std::as_const(nearby)) {
+        if (versionOfFluxManifest(file) == site->castle.versions.flux) {
+            co_return withControllersNamed(file);
+        }
+    }
+    CASTELLO_CO_TRY(manifest, publishedFluxManifest(site, stop));
+    co_return manifest;
 }
 
-/// The release as it was published, from the nearest place that has it.
-Async<QByteArray> releaseManifest(SitePointer site, std::stop_token stop)
+Async<WorkloadsFiles> readWorkloads(SitePointer site)
+{
+    CASTELLO_CO_TRY(generated, readGeneratedFiles(*site->workloads, site->castleId));
+    co_return readBranchFiles(*site->workloads).transform([&generated](const auto &branch) {
+        return WorkloadsFiles {generated, branch};
+    });
+}
+
+} // namespace
+
+Async<QByteArray> publishedFluxManifest(SitePointer site, std::stop_token stop)
 {
     const QString version = site->castle.versions.flux;
-    CASTELLO_CO_TRY(
-        generated, readGeneratedFile(*site->workloads, site->castleId, manifestPath(*site)));
-    if (generated && versionOfFluxManifest(*generated) == version) {
-        co_return *generated;
-    }
     const QString path = site->fluxFolder + u'/' + version + u".yaml"_s;
     if (const QByteArray kept = keptManifest(path, version); !kept.isEmpty()) {
-        co_return kept;
+        co_return withControllersNamed(kept);
     }
     CASTELLO_CO_TRY(manifest, site->fluxReleases->manifest(version, stop));
     keepManifest(path, manifest);
     co_return manifest;
 }
 
-} // namespace
-
 Async<QByteArray> fluxManifest(SitePointer site, std::stop_token stop)
 {
-    const auto committed = readBranchFile(*site->workloads, manifestPath(*site));
+    const auto committed = readBranchFile(*site->workloads, fluxManifestPath(site->castle));
     if (!committed) {
         co_return std::unexpected(committed.error());
     }
     if (*committed && versionOfFluxManifest(**committed) == site->castle.versions.flux) {
         co_return **committed;
     }
-    CASTELLO_CO_TRY(manifest, releaseManifest(site, stop));
+    CASTELLO_CO_TRY(files, readWorkloads(site));
+    CASTELLO_CO_TRY(manifest, releaseManifest(site, files, stop));
     co_return manifest;
 }
 
-Async<GitUpdate> prepareWorkloads(SitePointer site, std::stop_token stop)
+Async<WorkloadsFiles> fetchWorkloads(SitePointer site, std::stop_token stop)
 {
     if (site->workloadsTrouble) {
         co_return std::unexpected(*site->workloadsTrouble);
     }
     CASTELLO_CO_CHECK(fetchBranch(*site->workloads, stop));
-    CASTELLO_CO_TRY(manifest, releaseManifest(site, stop));
-    const auto files = generateFlux(site->castle, {manifest});
-    if (!files) {
-        co_return std::unexpected(files.error());
-    }
-    CASTELLO_CO_TRY(update,
-        prepareUpdate(*site->workloads, {site->castleId, site->castle.name, *files}, site->now()));
-    co_return update;
+    CASTELLO_CO_TRY(files, readWorkloads(site));
+    co_return files;
 }
 
-Async<void> pushPrepared(SitePointer site, GitUpdate update, std::stop_token stop)
+SitePointer withVersionsOfGit(const SitePointer &site, const WorkloadsFiles &files)
 {
-    return pushBranch(*site->workloads, std::move(update.after), std::move(stop));
+    if (site->castleFile.isEmpty()) {
+        return site;
+    }
+    const CastleAfterGit after = withVersionsOfGit(site->castle, files);
+    auto taken = std::make_shared<Site>(*site);
+    taken->castle = after.castle;
+    taken->takenVersions = after.taken;
+    return taken;
+}
+
+Result<QString> writeTakenVersions(const Site &site)
+{
+    const QString file = QDir(site.filesFolder).filePath(site.castleFile);
+    auto document = CastleDocument::open(file);
+    if (!document) {
+        return std::unexpected(document.error());
+    }
+    for (const VersionChange &change : site.takenVersions) {
+        const YamlValue all = document->value().value_or(YamlValue());
+        const YamlValue *now = findYamlValue(all, splitYamlPath(change.key).value());
+        if (now != nullptr && now->text() != change.before && now->text() != change.after) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 of %2 was changed meanwhile; deploy again").arg(change.key, file));
+        }
+        if (const auto edited = document->set(change.key, change.after); !edited) {
+            return std::unexpected(edited.error());
+        }
+    }
+    return document->save(file).transform([&site] { return site.castleFile; });
+}
+
+Async<WorkloadsUpdate> prepareWorkloads(
+    SitePointer site, WorkloadsFiles files, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(manifest, releaseManifest(site, files, stop));
+    const auto made
+        = generateFlux(site->castle, {manifest, !hasOtherRenovateFile(files.branch.keys())});
+    if (!made) {
+        co_return std::unexpected(made.error());
+    }
+    QList<VersionChange> overruled = overruledVersions(site->castle, files);
+    overruled.removeIf([&site](const VersionChange &change) { // raised once more since the plan
+        return std::ranges::contains(site->takenVersions, change.key, &VersionChange::key);
+    });
+    const GeneratedTree tree {site->castleId,
+        site->castle.name,
+        *made,
+        generatedWithVersionsOfGit(site->castle, files, overruled)};
+    CASTELLO_CO_TRY(update, prepareUpdate(*site->workloads, tree, site->now()));
+    co_return WorkloadsUpdate {update, overruled};
+}
+
+Async<void> pushPrepared(SitePointer site, QString commit, std::stop_token stop)
+{
+    return pushBranch(*site->workloads, std::move(commit), std::move(stop));
 }
 
 } // namespace castello

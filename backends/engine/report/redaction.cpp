@@ -66,6 +66,18 @@ Redaction::Redaction(Castle castle)
         replace(app.host, name + u".example.org"_s);
         replace(app.image, u"registry.invalid/redacted/%1:1"_s.arg(name));
     }
+    if (auto &monitoring = m_castle.components.monitoring) {
+        replace(monitoring->host, u"monitoring.example.org"_s);
+    }
+    if (auto &gateway = m_castle.components.gatewayApi) {
+        for (qsizetype i = 0; i < gateway->hosts.size(); ++i) {
+            replace(gateway->hosts[i], u"gateway-%1.example.org"_s.arg(i + 1));
+        }
+    }
+    for (auto &&[name, chart] : m_castle.charts.asKeyValueRange()) {
+        replace(chart.repository, u"https://charts.invalid/redacted/"_s + name);
+        chart.values = {};
+    }
     if (QString home = QDir::homePath(); home != QDir::rootPath()) {
         replace(home, u"~"_s);
     }

@@ -4,10 +4,13 @@
 
 #include "backends/engine/flux/fluxstate.h"
 #include "model/base/text.h"
+#include "model/generate/flux/fluxparts.h"
 #include "model/generate/flux/imageupdates.h"
 
 #include <QJsonArray>
 #include <QTimeZone>
+
+#include <algorithm>
 
 namespace castello::steps {
 
@@ -67,13 +70,14 @@ QString waitForSource(const QJsonObject &source, const QByteArray &deployKey, bo
 /// of an older revision may be mended by now.
 std::optional<Error> lastingFailure(const QJsonObject &kustomization, const QString &revision)
 {
-    if (kustomization["status"_L1]["lastAttemptedRevision"_L1].toString() != revision) {
-        return std::nullopt;
-    }
     const QString reason = conditionReason(kustomization, u"Ready"_s);
     const QString words = conditionMessage(kustomization, u"Ready"_s);
-    const bool isFolderMissing = reason == u"ArtifactFailed" && words.contains("path"_L1);
-    if (reason != u"BuildFailed" && !isFolderMissing) {
+    const bool isBroken = reason == u"BuildFailed"
+        && kustomization["status"_L1]["lastAttemptedRevision"_L1].toString() == revision;
+    // Without its folder Flux does not count the revision as attempted.
+    const bool isFolderMissing = reason == u"ArtifactFailed" && words.contains("path"_L1)
+        && conditionMessage(kustomization, u"Reconciling"_s).contains(revision);
+    if (!isBroken && !isFolderMissing) {
         return std::nullopt;
     }
     return Error {ErrorCode::InvalidInput,
@@ -91,16 +95,29 @@ std::optional<Error> lastingFailure(const QJsonObject &kustomization, const QStr
         {}};
 }
 
-/// A part that this one needs and that somebody told Flux to leave alone: waiting brings nothing.
-Async<std::optional<Error>> restingDependency(
-    KubernetesObjects objects, QJsonObject kustomization, std::stop_token stop)
+/// A part that this one needs and that somebody took out, or told Flux to leave alone: waiting
+/// brings nothing.
+Async<std::optional<Error>> lostDependency(KubernetesObjects objects,
+    QJsonObject kustomization,
+    QList<FluxPart> ours,
+    std::stop_token stop)
 {
     if (conditionReason(kustomization, u"Ready"_s) != u"DependencyNotReady") {
         co_return std::nullopt;
     }
     for (const auto dependency : kustomization["spec"_L1]["dependsOn"_L1].toArray()) {
         const QString name = dependency["name"_L1].toString();
-        CASTELLO_CO_TRY(found, objects.read(fluxKustomization(name), stop));
+        KubernetesRef needed = fluxKustomization(name);
+        needed.space = dependency["namespace"_L1].toString(needed.space);
+        CASTELLO_CO_TRY(found, objects.read(needed, stop));
+        if (!found && std::ranges::contains(ours, name, &FluxPart::name)) {
+            co_return Error {ErrorCode::NotFound,
+                Text::tr("%1 needs %2, which somebody took out of the workloads repository; put it "
+                         "back, or take it out of dependsOn there")
+                    .arg(refOf(kustomization).name, name),
+                {},
+                {}};
+        }
         if (found && isSuspended(*found)) {
             co_return Error {ErrorCode::Conflict,
                 Text::tr("%1 needs %2, which Flux was told to leave as it is; “castello flux "
@@ -111,6 +128,23 @@ Async<std::optional<Error>> restingDependency(
         }
     }
     co_return std::nullopt;
+}
+
+/// A version that is newer than the stored index stalls its release until the index is read again.
+/// Source: source-controller 1.9, helmchart_controller.go.
+Async<void> refreshChartIndexes(
+    ClusterPointer cluster, KubernetesObjects objects, std::stop_token stop)
+{
+    const KubernetesRef kind {fluxSource().apiVersion, u"HelmRepository"_s};
+    const auto found = co_await objects.list(kind, stop); // else they are within the hour
+    for (const QJsonObject &repository : found.value_or(QList<QJsonObject>())) {
+        if (repository[u"spec"][u"type"] != "oci"_L1) {
+            const KubernetesRef which {
+                kind.apiVersion, kind.kind, refOf(repository).space, refOf(repository).name};
+            CASTELLO_CO_CHECK(requestLook(cluster, objects, which, stop));
+        }
+    }
+    co_return {};
 }
 
 } // namespace
@@ -184,6 +218,7 @@ Async<void> refreshSource(ClusterPointer cluster,
     Say say,
     std::stop_token stop)
 {
+    CASTELLO_CO_CHECK(refreshChartIndexes(cluster, objects, stop)); // before any of them is pruned
     CASTELLO_CO_TRY(asked, requestLook(cluster, objects, fluxSource(), stop));
     std::optional<Error> failed;
     const bool hasKey = cluster->castle.gitops.workloads->remote.startsWith("ssh://"_L1);
@@ -206,6 +241,7 @@ Async<void> refreshSource(ClusterPointer cluster,
 Async<QString> awaitPart(
     ClusterPointer cluster, KubernetesObjects objects, QString name, Say say, std::stop_token stop)
 {
+    const QList<FluxPart> ours = fluxParts(cluster->castle).value_or(QList<FluxPart>());
     for (int attempt = 0;; ++attempt) {
         const auto source = co_await objects.read(fluxSource(), stop);
         const auto part = co_await objects.read(fluxKustomization(name), stop);
@@ -225,7 +261,7 @@ Async<QString> awaitPart(
             if (stateOf(**part, revision).isReady) {
                 co_return revision;
             }
-            const auto held = co_await restingDependency(objects, **part, stop);
+            const auto held = co_await lostDependency(objects, **part, ours, stop);
             if (held && *held) {
                 co_return std::unexpected(**held);
             }

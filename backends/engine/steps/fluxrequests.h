@@ -46,8 +46,9 @@ inline constexpr QLatin1StringView kKeeps {"castello-keeps"};
 /// Whether Flux has looked at the object since it was asked to at this time.
 [[nodiscard]] bool hasLooked(const QJsonObject &object, const QString &asked);
 
-/// Has Flux read the repository now, and waits until it has. `deployKey`: what the repository's
-/// server must know for that; may be empty. Errors: what waiting does not cure.
+/// Has Flux read the repository now, and waits until it has; and the indexes of charts.
+/// `deployKey`: what the repository's server must know for that; may be empty. Errors: what waiting
+/// does not cure.
 [[nodiscard]] Async<void> refreshSource(ClusterPointer cluster,
     KubernetesObjects objects,
     QByteArray deployKey,

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/flux/alerts.h"
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/flux/fluxstate.h"
@@ -56,18 +57,27 @@ Say reporting(StepNotes *context)
 
 } // namespace
 
+Async<QString> takeVersions(ClusterPointer cluster, Step, StepNotes *, std::stop_token)
+{
+    co_return writeTakenVersions(*cluster->site).transform([](const QString &file) {
+        return Text::tr("%1 has them").arg(file);
+    });
+}
+
 Async<QString> pushWorkloads(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
     CASTELLO_CO_CHECK(requireDnsToken(cluster, stop)); // else Flux asks in vain for certificates
+    CASTELLO_CO_CHECK(alertsSecret(cluster, stop));
     const QString remote = cluster->castle.gitops.workloads->remote;
     for (int rivals = 0;; ++rivals) {
         context->report(Text::tr("%1 to be read").arg(remote));
-        CASTELLO_CO_TRY(update, prepareWorkloads(cluster->site, stop));
+        CASTELLO_CO_TRY(files, fetchWorkloads(cluster->site, stop));
+        CASTELLO_CO_TRY(update, prepareWorkloads(cluster->site, files, stop));
         if (!update.isNeeded()) {
             co_return Text::tr("%1 has everything").arg(remote);
         }
         context->report(Text::tr("%1 to take the changes").arg(remote));
-        const auto pushed = co_await pushPrepared(cluster->site, update, stop);
+        const auto pushed = co_await pushPrepared(cluster->site, update.after, stop);
         if (pushed) {
             co_return Text::tr("%n file(s) changed in %1", nullptr, int(update.changes.size()))
                 .arg(remote);
@@ -144,6 +154,10 @@ Async<QString> connectFlux(ClusterPointer cluster, Step, StepNotes *context, std
         CASTELLO_CO_CHECK(applyPatiently(cluster, objects, secret, kHandedOver, stop));
     }
     CASTELLO_CO_CHECK(plantDnsToken(cluster, objects, stop));
+    CASTELLO_CO_TRY(webhook, alertsSecret(cluster, stop));
+    if (webhook) {
+        CASTELLO_CO_CHECK(applyPatiently(cluster, objects, *webhook, kHandedOver, stop));
+    }
     CASTELLO_CO_TRY(certificates, plantCertificates(cluster, objects, stop));
     for (const YamlValue &object : fluxSyncObjects(cluster->castle)) {
         CASTELLO_CO_CHECK(

@@ -71,6 +71,8 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // fluxsteps.cpp
+[[nodiscard]] Async<QString> takeVersions(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> pushWorkloads(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> installFlux(

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/guestpark.h"
 
+#include <QUrl>
+
 #include <algorithm>
 #include <ranges>
 
@@ -195,6 +197,13 @@ void GuestPark::settle()
                     labelled.append({machine->hostname(), config->labels});
                 }
             }
+            cluster->flux.house = closedHouse.transform([](const auto &servers) {
+                QStringList hosts;
+                for (const QString &url : servers.keys()) {
+                    hosts.append(QUrl(url).host());
+                }
+                return hosts;
+            });
             cluster->flux.tick(cluster->objects, git, now(), labelled);
             cluster->certificates.tick(cluster->objects, letsEncrypt, now());
         }

@@ -1,13 +1,20 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
+    changereasons.cpp
     charts.cpp
     fluxapps.cpp
+    fluxcharts.cpp
     fluxcomponents.cpp
     fluxitems.cpp
     fluxmanifest.cpp
     fluxobjects.cpp
+    fluxparts.cpp
     generateflux.cpp
+    gitversions.cpp
     imageupdates.cpp
+    ingresscomponents.cpp
     manifestfolder.cpp
+    observability.cpp
+    renovate.cpp
 )

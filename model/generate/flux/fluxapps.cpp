@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/fluxapps.h"
 
-#include "model/generate/flux/fluxcomponents.h"
 #include "model/generate/flux/fluxobjects.h"
 #include "model/generate/flux/imageupdates.h"
+#include "model/generate/flux/ingresscomponents.h"
 
 namespace castello {
 

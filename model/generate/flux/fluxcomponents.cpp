@@ -4,7 +4,11 @@
 
 #include "model/generate/cilium.h"
 #include "model/generate/flux/fluxobjects.h"
+#include "model/generate/flux/ingresscomponents.h"
+#include "model/generate/flux/observability.h"
 #include "model/generate/storagemachines.h"
+#include "model/versions/locks.h"
+#include "model/yaml/yamlpath.h"
 
 #include <QCoreApplication>
 
@@ -25,12 +29,11 @@ void keep(FluxComponent &component)
 
 FluxComponent longhornComponent(const Castle &castle)
 {
+    const QList<Machine> machines = storageMachines(castle);
     // More replicas than machines with storage would leave every volume degraded for ever.
-    const qint64 replicas = std::clamp<qint64>(castle.components.longhorn->replicas,
-        1,
-        std::max<qint64>(1, storageMachines(castle).size()));
-    const YamlValue values = YamlValue::mapping({
-        {u"preUpgradeChecker"_s, YamlValue::mapping({{u"jobEnabled"_s, false}})},
+    const qint64 replicas = std::clamp<qint64>(
+        castle.components.longhorn->replicas, 1, std::max<qint64>(1, machines.size()));
+    YamlValue values = YamlValue::mapping({
         {u"persistence"_s,
             YamlValue::mapping({
                 {u"defaultClass"_s, true},
@@ -40,8 +43,7 @@ FluxComponent longhornComponent(const Castle &castle)
         {u"defaultSettings"_s,
             YamlValue::mapping({
                 // Else it keeps data wherever its pods run, on system disks as well. Disks that it
-                // has
-                // stay in use. Source: longhorn-manager 1.12.1, syncDefaultDisks.
+                // has stay in use. Source: longhorn-manager 1.12.1, syncDefaultDisks.
                 {u"createDefaultDiskLabeledNodes"_s, true},
                 {u"defaultDataPath"_s, kLonghornPath},
                 {u"defaultReplicaCount"_s, replicas}, // of volumes made in another way
@@ -51,29 +53,32 @@ FluxComponent longhornComponent(const Castle &castle)
                 {u"deletingConfirmationFlag"_s, false},
             })},
     });
-    FluxComponent component;
-    component.name = u"longhorn"_s;
-    const QString space = u"longhorn-system"_s;
-    component.controller = {namespaceObject(space, PodSecurity::Privileged)};
-    component.controller += helmRelease(chartsOf(castle).value(u"longhorn"_s), space, values);
+    // Its own 30 and 25 are for a disk that it shares with images and etcd.
+    if (!machines.isEmpty() && machines.first().dataDisks.contains(kLonghornVolume)) {
+        for (const QString &percentage : {u"storageReservedPercentageForDefaultDisk"_s,
+                 u"storageMinimalAvailablePercentage"_s}) {
+            values = *withYamlValue(values, {u"defaultSettings"_s, percentage}, 10);
+        }
+    }
+    FluxComponent component = componentOfChart(u"longhorn"_s,
+        chartOf(castle, Product::Longhorn),
+        u"longhorn-system"_s,
+        PodSecurity::Privileged,
+        values);
     keep(component);
     return component;
-}
-
-bool hasCilium(const Castle &castle)
-{
-    return castle.cluster.cni == Cni::Cilium;
 }
 
 /// It runs already: this is how it goes on.
 FluxComponent ciliumComponent(const Castle &castle)
 {
-    FluxComponent component;
-    component.name = u"cilium"_s;
-    component.controller = {ciliumInstallerScript(castle)};
-    component.controller += helmRelease(chartsOf(castle).value(u"cilium"_s),
+    FluxComponent component = componentOfChart(u"cilium"_s,
+        chartOf(castle, Product::Cilium),
         u"kube-system"_s,
-        ciliumValues(castle, int(machinesOf(castle).size())));
+        PodSecurity::Privileged,
+        ciliumValues(castle, int(machinesOf(castle).size())),
+        {.isAdopted = true});
+    component.controller.prepend(ciliumInstallerScript(castle));
     keep(component);
     return component;
 }
@@ -100,11 +105,10 @@ FluxComponent ciliumPoolComponent(const Castle &castle, const QString &after)
 FluxComponent metalLbComponent(const Castle &castle)
 {
     const QString space = u"metallb-system"_s;
-    FluxComponent component;
-    component.name = u"metallb"_s;
-    component.controller = {namespaceObject(space, PodSecurity::Privileged)};
-    component.controller += helmRelease(chartsOf(castle).value(u"metallb"_s),
+    FluxComponent component = componentOfChart(u"metallb"_s,
+        chartOf(castle, Product::MetalLb),
         space,
+        PodSecurity::Privileged,
         // Layer 2 only; the chart would run a BGP daemon on every machine.
         YamlValue::mapping({{u"frrk8s"_s, YamlValue::mapping({{u"enabled"_s, false}})}}));
 
@@ -123,99 +127,6 @@ FluxComponent metalLbComponent(const Castle &castle)
     return component;
 }
 
-FluxComponent traefikComponent(const Castle &castle, const QStringList &after)
-{
-    YamlValue service = YamlValue::mapping({{u"spec"_s,
-        YamlValue::mapping({
-            {u"type"_s, u"LoadBalancer"_s},
-            // Keeps the clients' addresses; Cilium may answer for a machine that has no Traefik.
-            {u"externalTrafficPolicy"_s, hasCilium(castle) ? u"Cluster"_s : u"Local"_s},
-        })}});
-    if (const auto &address = castle.components.traefik->address) {
-        service.insert(u"annotations"_s,
-            YamlValue::mapping(
-                {{hasCilium(castle) ? u"lbipam.cilium.io/ips"_s : u"metallb.io/loadBalancerIPs"_s,
-                    address->toString()}}));
-    }
-    const YamlValue redirection = YamlValue::mapping({
-        {u"to"_s, u"websecure"_s},
-        {u"scheme"_s, u"https"_s},
-        {u"permanent"_s, true},
-    });
-    const YamlValue values = YamlValue::mapping({
-        {u"service"_s, service},
-        {u"ports"_s,
-            YamlValue::mapping({{u"web"_s,
-                YamlValue::mapping({{u"http"_s,
-                    YamlValue::mapping({{u"redirections"_s,
-                        YamlValue::mapping({{u"entryPoint"_s, redirection}})}})}})}})},
-    });
-    FluxComponent component;
-    component.name = u"traefik"_s;
-    component.after = after;
-    component.controller = {namespaceObject(component.name, PodSecurity::Default)};
-    component.controller
-        += helmRelease(chartsOf(castle).value(u"traefik"_s), component.name, values);
-    return component;
-}
-
-/// How Let's Encrypt is shown that a name is ours.
-YamlValue challengeSolver(const CertManager &settings, bool hasTraefik)
-{
-    if (settings.challenge == AcmeChallenge::Http) {
-        YamlValue ingress = YamlValue::mapping();
-        if (hasTraefik) {
-            ingress.insert(u"ingressClassName"_s, u"traefik"_s);
-        }
-        return YamlValue::mapping({{u"http01"_s, YamlValue::mapping({{u"ingress"_s, ingress}})}});
-    }
-    const YamlValue token
-        = YamlValue::mapping({{u"name"_s, kDnsTokenSecret}, {u"key"_s, kDnsTokenKey}});
-    const YamlValue provider = settings.challenge == AcmeChallenge::Cloudflare
-        ? YamlValue::mapping(
-              {{u"cloudflare"_s, YamlValue::mapping({{u"apiTokenSecretRef"_s, token}})}})
-        : YamlValue::mapping(
-              {{u"digitalocean"_s, YamlValue::mapping({{u"tokenSecretRef"_s, token}})}});
-    return YamlValue::mapping({{u"dns01"_s, provider}});
-}
-
-/// Let's Encrypt's directory.
-YamlValue clusterIssuer(const CertManager &settings, bool hasTraefik)
-{
-    const QString host = settings.issuer == AcmeIssuer::Production
-        ? u"acme-v02.api.letsencrypt.org"_s
-        : u"acme-staging-v02.api.letsencrypt.org"_s;
-    YamlValue acme = YamlValue::mapping({{u"server"_s, u"https://%1/directory"_s.arg(host)}});
-    if (!settings.email.isEmpty()) {
-        acme.insert(u"email"_s, settings.email);
-    }
-    acme.insert(u"privateKeySecretRef"_s,
-        YamlValue::mapping({{u"name"_s, certificateIssuer(settings) + u"-account"_s}}));
-    acme.insert(u"solvers"_s, YamlValue::sequence({challengeSolver(settings, hasTraefik)}));
-    YamlValue issuer = kubernetesObject(
-        u"cert-manager.io/v1"_s, u"ClusterIssuer"_s, certificateIssuer(settings));
-    issuer.insert(u"spec"_s, YamlValue::mapping({{u"acme"_s, acme}}));
-    return issuer;
-}
-
-FluxComponent certManagerComponent(const Castle &castle)
-{
-    FluxComponent component;
-    component.name = u"cert-manager"_s;
-    component.controller = {namespaceObject(component.name, PodSecurity::Default)};
-    component.controller += helmRelease(chartsOf(castle).value(u"cert-manager"_s),
-        component.name,
-        YamlValue::mapping({{u"crds"_s, YamlValue::mapping({{u"enabled"_s, true}})}}));
-    component.config
-        = {clusterIssuer(*castle.components.certManager, castle.components.traefik.has_value())};
-    component.configHealth = YamlValue::sequence({YamlValue::mapping({
-        {u"apiVersion"_s, u"cert-manager.io/v1"_s},
-        {u"kind"_s, u"ClusterIssuer"_s},
-        {u"current"_s, u"status.conditions.exists(e, e.type == 'Ready' && e.status == 'True')"_s},
-    })});
-    return component;
-}
-
 std::unexpected<Error> withoutVersion(const QString &chart, const QString &key)
 {
     return failure(ErrorCode::InvalidInput,
@@ -226,9 +137,41 @@ std::unexpected<Error> withoutVersion(const QString &chart, const QString &key)
 
 } // namespace
 
-QString certificateIssuer(const CertManager &settings)
+FluxComponent componentOfChart(const QString &name,
+    const Chart &chart,
+    const QString &space,
+    PodSecurity security,
+    const YamlValue &values,
+    const ReleaseOptions &options)
 {
-    return settings.issuer == AcmeIssuer::Production ? u"letsencrypt"_s : u"letsencrypt-staging"_s;
+    FluxComponent component;
+    component.name = name;
+    component.chart = chart;
+    if (space != u"kube-system") {
+        component.controller = {namespaceObject(space, security)};
+    }
+    component.controller += helmRelease(chart, space, values, options);
+    return component;
+}
+
+ReleaseOptions awaitingAddresses(const Castle &castle)
+{
+    return {.awaitsAddresses
+        = catalogue(Product::Flux).hasFeature(castle.versions.flux, u"waitStrategy"_s)};
+}
+
+QStringList componentNamespaces(const Castle &castle)
+{
+    const QMap<QString, bool> all {
+        {u"cert-manager"_s, isUsed(castle, Product::CertManager)},
+        {u"kube-system"_s,
+            isUsed(castle, Product::Cilium) || isUsed(castle, Product::MetricsServer)},
+        {u"longhorn-system"_s, isUsed(castle, Product::Longhorn)},
+        {u"metallb-system"_s, isUsed(castle, Product::MetalLb)},
+        {u"monitoring"_s, isUsed(castle, Product::Monitoring)},
+        {u"traefik"_s, isUsed(castle, Product::Traefik)},
+    };
+    return all.keys(true);
 }
 
 Result<QList<FluxComponent>> fluxComponents(const Castle &castle)
@@ -242,26 +185,21 @@ Result<QList<FluxComponent>> fluxComponents(const Castle &castle)
         components.append(longhornComponent(castle));
     }
     QStringList loadBalancer;
-    if (hasCilium(castle)) {
+    if (isUsed(castle, Product::Cilium)) {
         if (castle.versions.cilium.isEmpty()) {
             return withoutVersion(u"Cilium"_s, u"versions.cilium"_s);
         }
         components.append(ciliumComponent(castle));
     }
-    if (wanted.metallb && hasCilium(castle)) {
+    if (wanted.metallb && isUsed(castle, Product::Cilium)) {
         components.append(ciliumPoolComponent(castle, components.last().controllerName()));
         loadBalancer = {components.last().controllerName()};
     } else if (wanted.metallb) {
         components.append(metalLbComponent(castle));
         loadBalancer = {components.last().configName()};
     }
-    if (wanted.traefik) {
-        // Its Service waits for an address, which exists only once there is a pool.
-        components.append(traefikComponent(castle, loadBalancer));
-    }
-    if (wanted.certManager) {
-        components.append(certManagerComponent(castle));
-    }
+    components += ingressComponents(castle, loadBalancer);
+    components += observabilityComponents(castle);
     return components;
 }
 

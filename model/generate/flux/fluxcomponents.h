@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/castle/castle.h"
+#include "model/generate/flux/fluxobjects.h"
 #include "model/yaml/yamlvalue.h"
 
 namespace castello {
@@ -20,6 +21,8 @@ struct FluxComponent
     /// Holds data or carries the network. Git alone never removes that: whoever takes out its lines
     /// would lose every volume, or the network by which Flux could bring it back.
     bool isKept = false;
+    bool waits = true; ///< as FluxKustomization::waits
+    Chart chart; ///< what it installs; without a name where it installs nothing
 
     [[nodiscard]] QString controllerName() const { return QStringLiteral("infra-") + name; }
     [[nodiscard]] QString configName() const
@@ -28,13 +31,20 @@ struct FluxComponent
     }
 };
 
-/// The ClusterIssuer that certificates come from. Each directory of Let's Encrypt has its own: what
-/// was issued for trials is not taken for the real one when a castle changes to that.
-[[nodiscard]] QString certificateIssuer(const CertManager &settings);
+/// A release with its source and, but for kube-system, its namespace.
+[[nodiscard]] FluxComponent componentOfChart(const QString &name,
+    const Chart &chart,
+    const QString &space,
+    PodSecurity security,
+    const YamlValue &values,
+    const ReleaseOptions &options = {});
 
-/// The Secret with the DNS provider's API token, in cert-manager's namespace; and the key in it.
-inline constexpr QLatin1StringView kDnsTokenSecret {"castello-dns"};
-inline constexpr QLatin1StringView kDnsTokenKey {"token"};
+/// For a release of this castle whose Services may be of the type LoadBalancer. A Flux that has no
+/// word for it waits for their addresses anyway.
+[[nodiscard]] ReleaseOptions awaitingAddresses(const Castle &castle);
+
+/// Where the releases of the castle's components are.
+[[nodiscard]] QStringList componentNamespaces(const Castle &castle);
 
 /// What the castle asks for, in the order of installation.
 /// Errors: InvalidInput when Cilium or Longhorn is wanted and its version not locked.

@@ -18,6 +18,12 @@ QString itemOfKustomization(const QString &name)
     if (name.startsWith("app-"_L1)) {
         return appPath(name.sliced(4));
     }
+    if (name.startsWith("chart-"_L1)) {
+        return chartPath(name.sliced(6));
+    }
+    if (name == u"gateway-api") { // applies its definitions
+        return u"components.gatewayApi"_s;
+    }
     for (const FluxItem &known : kFluxItems) {
         const QString controller = "infra-"_L1 + known.component;
         if (name == controller || name == controller + "-config"_L1) {
@@ -30,7 +36,7 @@ QString itemOfKustomization(const QString &name)
 QString partOfItem(const QString &item)
 {
     const auto kind = itemKindAt(item);
-    if (kind == ItemKind::App) {
+    if (kind == ItemKind::App || kind == ItemKind::Chart) {
         return keyOf(item);
     }
     const bool isComponent = item.startsWith("components."_L1);

@@ -23,6 +23,11 @@ inline constexpr std::array kFluxItems {
     FluxItem {QLatin1StringView("cilium"), QLatin1StringView("cluster")},
     FluxItem {QLatin1StringView("traefik"), QLatin1StringView("components.traefik")},
     FluxItem {QLatin1StringView("cert-manager"), QLatin1StringView("components.certManager")},
+    FluxItem {QLatin1StringView("gateway-api"), QLatin1StringView("components.gatewayApi")},
+    FluxItem {QLatin1StringView("gateway-certificate"), QLatin1StringView("components.gatewayApi")},
+    FluxItem {QLatin1StringView("metrics-server"), QLatin1StringView("components.metricsServer")},
+    FluxItem {QLatin1StringView("monitoring"), QLatin1StringView("components.monitoring")},
+    FluxItem {QLatin1StringView("alerts"), QLatin1StringView("components.alerts")},
 };
 
 /// Of a Kustomization: `infra-longhorn` → `components.longhorn`, `app-blog` → `apps.blog`. What is

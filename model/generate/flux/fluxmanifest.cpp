@@ -3,6 +3,7 @@
 #include "model/generate/flux/fluxmanifest.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace castello {
 
@@ -27,8 +28,28 @@ Result<QByteArray> fluxManifestFile(const QString &version, const QByteArray &in
     QByteArray file = "---\n";
     file += kVersionLine;
     file += version.toUtf8() + '\n';
-    return file
-        + (installManifest.startsWith("---\n") ? installManifest.sliced(4) : installManifest);
+    return withControllersNamed(
+        file + (installManifest.startsWith("---\n") ? installManifest.sliced(4) : installManifest));
+}
+
+QByteArray withControllersNamed(QByteArray file)
+{
+    const QByteArrayView label = "# Components: ";
+    const qsizetype version = file.indexOf(kVersionLine);
+    const qsizetype next = file.indexOf('\n', version) + 1;
+    if (version < 0 || next == 0 || QByteArrayView(file).sliced(next).startsWith(label)) {
+        return file;
+    }
+    static const QRegularExpression deployment(
+        uR"(^kind: Deployment\nmetadata:\n(?:  .*\n)*?  name: ([a-z-]+)$)"_s,
+        QRegularExpression::MultilineOption);
+    QStringList names;
+    for (const auto &match : deployment.globalMatch(QString::fromUtf8(file))) {
+        names.append(match.captured(1));
+    }
+    return names.isEmpty()
+        ? file
+        : file.insert(next, label.toByteArray() + names.join(u',').toUtf8() + '\n');
 }
 
 QString versionOfFluxManifest(const QByteArray &file)

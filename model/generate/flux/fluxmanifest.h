@@ -19,6 +19,10 @@ inline constexpr QLatin1StringView kFluxManifestName {"gotk-components.yaml"};
 [[nodiscard]] Result<QByteArray> fluxManifestFile(
     const QString &version, const QByteArray &installManifest);
 
+/// Such a file with its controllers named below its version, as `flux bootstrap` does. Renovate
+/// makes the next version with these, and else without those that follow images.
+[[nodiscard]] QByteArray withControllersNamed(QByteArray file);
+
 /// The version that such a file names, with `v`; empty when it names none.
 [[nodiscard]] QString versionOfFluxManifest(const QByteArray &file);
 

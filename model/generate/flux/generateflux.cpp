@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/generateflux.h"
 
-#include "model/generate/flux/fluxapps.h"
-#include "model/generate/flux/fluxcomponents.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/imageupdates.h"
+#include "model/generate/flux/renovate.h"
 #include "model/yaml/yamlemitter.h"
 
 #include <QCoreApplication>
@@ -28,25 +27,13 @@ public:
     }
     void add(const QString &path, const QList<YamlValue> &documents)
     {
-        add(path, emitYamlDocuments(documents));
+        add(path, emitManifests(documents));
     }
     [[nodiscard]] QList<GeneratedFile> files() const { return m_files; }
 
 private:
     QList<GeneratedFile> m_files;
 };
-
-/// Flux can open encrypted files only where the cluster was given a key of its own.
-bool decrypts(const Castle &castle)
-{
-    return !castle.secrets.cluster.isEmpty();
-}
-
-QString clusterFolder(const Castle &castle)
-{
-    const QString &path = castle.gitops.workloads->path;
-    return path.isEmpty() ? u"clusters/"_s + castle.name : QDir::cleanPath(path);
-}
 
 /// A remote that asks who reads it gets the cluster's own key.
 bool needsKey(const GitRepository &workloads)
@@ -70,178 +57,52 @@ YamlValue gitRepository(const GitRepository &workloads)
     return source;
 }
 
+/// As `flux bootstrap` writes them, without comments.
 void addFluxSystem(Tree &tree, const Castle &castle, const FluxOptions &options)
 {
-    const QString folder = fluxSystemFolder(castle) + u'/';
-    QStringList resources;
     if (!options.components.isEmpty()) {
-        tree.add(folder + kFluxManifestName, options.components);
-        resources.append(kFluxManifestName);
+        tree.add(fluxManifestPath(castle), options.components);
     }
-    tree.add(folder + u"gotk-sync.yaml"_s, fluxSyncObjects(castle));
-    resources.append(u"gotk-sync.yaml"_s);
-    tree.add(folder + u"kustomization.yaml"_s, {kustomizationFile(resources)});
+    const QString folder = fluxSystemFolder(castle) + u'/';
+    const QString sync = u"gotk-sync.yaml"_s;
+    tree.add(folder + sync, emitYamlDocuments(fluxSyncObjects(castle)));
+    tree.add(
+        folder + u"kustomization.yaml"_s, emitYaml(kustomizationFile({kFluxManifestName, sync})));
 }
 
-void addFolder(Tree &tree, const QString &folder, const QString &name, const QByteArray &objects)
+void addFolder(Tree &tree, const Castle &castle, const FluxPart &part)
 {
-    const QString file = name + u".yaml"_s;
-    tree.add(folder + u'/' + file, objects);
-    tree.add(folder + u"/kustomization.yaml"_s, {kustomizationFile({file})});
+    const QString name = part.name.startsWith(u"app-") ? part.name.sliced(4) : QString();
+    const App app = castle.apps.value(name);
+    const QByteArray objects = emitManifests(part.objects);
+    tree.add(part.file,
+        app.follow.isEmpty() ? objects : withImageMarker(objects, name, firstImage(app)));
+    tree.add(
+        part.path + u"/kustomization.yaml"_s, {kustomizationFile({part.file.section(u'/', -1)})});
 }
 
-// Each castle has its own, so that changing one changes no other in the same repository.
-QString controllerFolder(const Castle &castle, const FluxComponent &component)
+/// The folders, and the two files that lead Flux to them.
+void addParts(Tree &tree, const Castle &castle, const QList<FluxPart> &parts)
 {
-    return u"infrastructure/%1/controllers/%2"_s.arg(castle.name, component.name);
-}
-
-QString configFolder(const Castle &castle, const FluxComponent &component)
-{
-    return u"infrastructure/%1/configs/%2"_s.arg(castle.name, component.name);
-}
-
-void addInfrastructure(Tree &tree, const Castle &castle, const QList<FluxComponent> &components)
-{
-    for (const FluxComponent &component : components) {
-        addFolder(tree,
-            controllerFolder(castle, component),
-            component.name,
-            emitYamlDocuments(component.controller));
-        if (!component.config.isEmpty()) {
-            addFolder(tree,
-                configFolder(castle, component),
-                component.name,
-                emitYamlDocuments(component.config));
+    QMap<QString, QList<YamlValue>> lists;
+    for (const FluxPart &part : parts) {
+        lists[part.isInfrastructure() ? u"/infrastructure.yaml"_s : u"/apps.yaml"_s].append(
+            kustomizationObject(part));
+        if (!part.file.isEmpty()) {
+            addFolder(tree, castle, part);
         }
     }
+    for (const auto &[file, objects] : lists.asKeyValueRange()) {
+        tree.add(clusterFolder(castle) + file, objects);
+    }
 }
 
-QString appFolder(const Castle &castle, const QString &app)
+/// Without comments: people write here, and a line of ours would be in the way of theirs.
+void addRoomForApps(Tree &tree, const Castle &castle)
 {
-    return u"apps/%1/%2"_s.arg(castle.name, app);
-}
-
-/// What finds newer images; nothing waits for that, since there may be no image yet.
-QString updatesFolder(const Castle &castle)
-{
-    return u"infrastructure/%1/updates"_s.arg(castle.name);
-}
-
-/// The parts that Flux brings about, in the order in which they need each other.
-struct Parts
-{
-    QList<FluxKustomization> infrastructure;
-    QList<FluxKustomization> apps; ///< those of the castle, then those of people's own
-};
-
-QList<FluxKustomization> infrastructureParts(
-    const Castle &castle, const QList<FluxComponent> &components)
-{
-    QList<FluxKustomization> parts;
-    for (const FluxComponent &component : components) {
-        FluxKustomization controller;
-        controller.name = component.controllerName();
-        controller.path = controllerFolder(castle, component);
-        controller.after = component.after;
-        controller.timeout = u"15m"_s;
-        controller.prunes = !component.isKept;
-        parts.append(controller);
-        if (!component.config.isEmpty()) {
-            FluxKustomization config;
-            config.name = component.configName();
-            config.path = configFolder(castle, component);
-            config.after = {controller.name};
-            config.healthCheckExprs = component.configHealth;
-            parts.append(config);
-        }
-    }
-    return parts;
-}
-
-/// An app waits for what leads people to it and for nothing else: a blog need not wait for storage.
-FluxKustomization appPart(
-    const Castle &castle, const QString &app, const QList<FluxComponent> &components)
-{
-    FluxKustomization part;
-    part.name = u"app-"_s + app;
-    part.path = appFolder(castle, app);
-    part.timeout = u"10m"_s;
-    if (!castle.apps.value(app).host.isEmpty()) {
-        for (const FluxComponent &component : components) {
-            if (component.name == u"traefik") {
-                part.after << component.controllerName();
-            } else if (component.name == u"cert-manager") {
-                part.after << component.configName();
-            }
-        }
-    }
-    return part;
-}
-
-Parts partsOf(const Castle &castle, const QList<FluxComponent> &components)
-{
-    Parts parts {infrastructureParts(castle, components), {}};
-    for (const QString &app : castle.apps.keys()) {
-        parts.apps.append(appPart(castle, app, components));
-    }
-    if (followsImages(castle)) {
-        FluxKustomization updates;
-        updates.name = u"updates"_s;
-        updates.path = updatesFolder(castle);
-        updates.waits = false;
-        parts.apps.append(updates);
-    }
-    FluxKustomization own;
-    own.name = u"apps"_s;
-    own.path = u"apps/"_s + castle.name;
-    own.timeout = u"10m"_s;
-    for (const FluxKustomization &part : std::as_const(parts.infrastructure)) {
-        own.after << part.name;
-    }
-    parts.apps.append(own);
-    for (QList<FluxKustomization> *list : {&parts.infrastructure, &parts.apps}) {
-        for (FluxKustomization &part : *list) {
-            part.decrypts = decrypts(castle);
-        }
-    }
-    return parts;
-}
-
-/// What leads Flux to everything else.
-void addParts(Tree &tree, const Castle &castle, const Parts &parts)
-{
-    const auto add = [&](const QString &file, const QList<FluxKustomization> &list) {
-        QList<YamlValue> objects;
-        for (const FluxKustomization &part : list) {
-            objects.append(kustomizationObject(part));
-        }
-        if (!objects.isEmpty()) {
-            tree.add(clusterFolder(castle) + file, objects);
-        }
-    };
-    add(u"/infrastructure.yaml"_s, parts.infrastructure);
-    add(u"/apps.yaml"_s, parts.apps);
-}
-
-/// The castle's own apps, each in a folder, and room for those that people add.
-void addApps(Tree &tree, const Castle &castle)
-{
-    for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
-        const QByteArray objects = emitYamlDocuments(appObjects(castle, name));
-        addFolder(tree,
-            appFolder(castle, name),
-            name,
-            app.follow.isEmpty() ? objects : withImageMarker(objects, name, firstImage(app)));
-    }
-    if (followsImages(castle)) {
-        addFolder(tree,
-            updatesFolder(castle),
-            u"images"_s,
-            emitYamlDocuments(imageUpdateObjects(castle)));
-    }
-    tree.add(u"apps/base/kustomization.yaml"_s, {kustomizationFile({})});
-    tree.add(u"apps/%1/kustomization.yaml"_s.arg(castle.name), {kustomizationFile({u"../base"_s})});
+    tree.add(u"apps/base/kustomization.yaml"_s, emitYaml(kustomizationFile({})));
+    tree.add(u"apps/%1/kustomization.yaml"_s.arg(castle.name),
+        emitYaml(kustomizationFile({u"../base"_s})));
 }
 
 /// What the sops program does with files of this repository: opened by the operators and the
@@ -258,11 +119,11 @@ void addSopsRules(Tree &tree, const SecretsSettings &secrets)
         {u"age"_s, recipients.join(u',')},
     });
     tree.add(u".sops.yaml"_s,
-        {YamlValue::mapping({
+        emitYaml(YamlValue::mapping({
             {u"stores"_s,
                 YamlValue::mapping({{u"yaml"_s, YamlValue::mapping({{u"indent"_s, 2}})}})},
             {u"creation_rules"_s, YamlValue::sequence({rule})},
-        })});
+        })));
 }
 
 Result<void> checkRemote(const QString &remote)
@@ -286,9 +147,20 @@ bool hasFlux(const Castle &castle)
     return castle.gitops.workloads && !castle.versions.flux.isEmpty();
 }
 
+QString clusterFolder(const Castle &castle)
+{
+    const QString &path = castle.gitops.workloads->path;
+    return path.isEmpty() ? u"clusters/"_s + castle.name : QDir::cleanPath(path);
+}
+
 QString fluxSystemFolder(const Castle &castle)
 {
     return clusterFolder(castle) + u"/flux-system"_s;
+}
+
+QString fluxManifestPath(const Castle &castle)
+{
+    return fluxSystemFolder(castle) + u'/' + kFluxManifestName;
 }
 
 QList<YamlValue> fluxSyncObjects(const Castle &castle)
@@ -298,16 +170,9 @@ QList<YamlValue> fluxSyncObjects(const Castle &castle)
     root.path = clusterFolder(castle);
     root.interval = u"10m"_s;
     root.waits = false;
+    root.keepsData = true; // Flux's own definitions among it, with which every release would go
     root.decrypts = decrypts(castle);
     return {gitRepository(*castle.gitops.workloads), kustomizationObject(root)};
-}
-
-Result<QList<FluxKustomization>> fluxKustomizations(const Castle &castle)
-{
-    return fluxComponents(castle).transform([&castle](const QList<FluxComponent> &components) {
-        const Parts parts = partsOf(castle, components);
-        return parts.infrastructure + parts.apps;
-    });
 }
 
 Result<QList<GeneratedFile>> generateFlux(const Castle &castle, const FluxOptions &options)
@@ -318,20 +183,24 @@ Result<QList<GeneratedFile>> generateFlux(const Castle &castle, const FluxOption
     if (const auto checked = checkRemote(castle.gitops.workloads->remote); !checked) {
         return std::unexpected(checked.error());
     }
-    const auto components = fluxComponents(castle);
-    if (!components) {
-        return std::unexpected(components.error());
+    const auto parts = fluxParts(castle);
+    if (!parts) {
+        return std::unexpected(parts.error());
     }
     Tree tree;
-    tree.add(u".sourceignore"_s,
-        QByteArray("# For people and tools, not for Flux.\n/.sops.yaml\n*.md\n"));
+    // With any pattern Flux drops its own, which hide pictures and archives from a
+    // configMapGenerator. Source: fluxcd/pkg/artifact 0.18, SourceIgnoreFilter.
+    tree.add(
+        u".sourceignore"_s, QByteArray("# For people and tools, not for Flux.\n/.sops.yaml\n"));
+    if (options.configuresRenovate) {
+        tree.add(kRenovateFile, renovateConfiguration());
+    }
     if (decrypts(castle)) {
         addSopsRules(tree, castle.secrets);
     }
     addFluxSystem(tree, castle, options);
-    addInfrastructure(tree, castle, *components);
-    addParts(tree, castle, partsOf(castle, *components));
-    addApps(tree, castle);
+    addParts(tree, castle, *parts);
+    addRoomForApps(tree, castle);
     return tree.files();
 }
 

@@ -3,33 +3,36 @@
 #pragma once
 
 #include "model/castle/castle.h"
-#include "model/generate/flux/fluxobjects.h"
+#include "model/generate/flux/fluxparts.h"
 #include "model/generate/generatedfile.h"
 
 namespace castello {
 
 struct FluxOptions
 {
-    /// The pinned release's objects (fluxmanifest.h), which the tree then holds as
-    /// gotk-components.yaml, so that Flux updates itself from Git. Without it Flux is installed but
-    /// not managed from Git; once listed it must stay so, or Flux prunes itself.
+    /// The pinned release's objects (fluxmanifest.h), which the tree holds as gotk-components.yaml.
+    /// That is listed also where this is empty: else Flux would prune itself, and `flux bootstrap`
+    /// install nothing. Source: flux2 2.9, ReconcileComponents.
     QByteArray components;
+    bool configuresRenovate = true; ///< not where people have a configuration of their own
 };
 
 /// Whether the castle's workloads come from Git.
 [[nodiscard]] bool hasFlux(const Castle &castle);
 
+/// Where in the workloads repository Flux starts from: `clusters/NAME`. Precondition: hasFlux.
+[[nodiscard]] QString clusterFolder(const Castle &castle);
+
 /// Where in the workloads repository Flux keeps what makes itself: `clusters/NAME/flux-system`.
 /// Precondition: hasFlux.
 [[nodiscard]] QString fluxSystemFolder(const Castle &castle);
 
+/// gotk-components.yaml in there.
+[[nodiscard]] QString fluxManifestPath(const Castle &castle);
+
 /// What Flux is told first: its source and the Kustomization that leads to all others.
 /// Precondition: hasFlux.
 [[nodiscard]] QList<YamlValue> fluxSyncObjects(const Castle &castle);
-
-/// The parts that Flux brings about, each after those that it needs; the root is not among them.
-/// Errors: as generateFlux.
-[[nodiscard]] Result<QList<FluxKustomization>> fluxKustomizations(const Castle &castle);
 
 /// The workloads repository as plain folders, laid out as `flux bootstrap` does: `clusters/NAME`
 /// (what Flux starts from), `infrastructure/{controllers,configs}` (one folder and one

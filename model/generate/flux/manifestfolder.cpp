@@ -6,7 +6,9 @@
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
-#include <QJsonArray>
+#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace castello {
 
@@ -14,72 +16,88 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-using Objects = std::expected<QList<QJsonObject>, QString>;
-
-Objects objectsOfFile(
-    const QMap<QString, QByteArray> &files, const QString &path, const OpenEncrypted &open)
-{
-    const auto documents = readYamlDocuments(files.value(path));
-    if (!documents) {
-        return std::unexpected(u"%1: yaml: line %2: %3"_s.arg(path)
-                .arg(documents.error().position.line)
-                .arg(documents.error().message));
-    }
-    if (documents->size() == 1 && documents->first().find(u"sops") != nullptr) {
-        return open(files.value(path))
-            .transform([](const YamlValue &clear) { return QList {toJson(clear).toObject()}; })
-            .transform_error([&path](const QString &error) { return path + u": "_s + error; });
-    }
-    QList<QJsonObject> objects;
-    for (const YamlValue &document : *documents) {
-        if (!document.isNull()) {
-            objects.append(toJson(document).toObject());
-        }
-    }
-    return objects;
-}
+/// Folders that list each other twice over would unfold without end.
+constexpr int kMostResources = 20'000;
 
 /// `apps/blog/`; nothing for the repository itself.
 QString prefixOf(const QString &folder)
 {
-    const QString clean = QDir::cleanPath(folder);
-    return clean.isEmpty() || clean == u"." ? QString() : clean + u'/';
+    const QString clean = QDir::cleanPath(u"./"_s + folder);
+    return clean == u"." ? QString() : clean + u'/';
 }
 
-/// What its kustomization lists.
-std::expected<QStringList, QString> listedIn(const QMap<QString, QByteArray> &files,
-    const QString &path,
-    const QString &prefix,
-    const OpenEncrypted &open)
+class FolderReader
 {
-    const auto objects = objectsOfFile(files, path, open);
-    if (!objects) {
-        return std::unexpected(objects.error());
+public:
+    FolderReader(const QMap<QString, QByteArray> &files, QString skipped)
+        : m_files(files)
+        , m_skipped(std::move(skipped))
+    { }
+
+    /// A file or a folder. `listing`, `line`: where it is listed.
+    void read(const QString &path, const QString &listing, int line);
+
+    FolderContent content;
+
+private:
+    QList<YamlValue> documentsOf(const QString &file);
+    void readListed(const QString &file, const QString &prefix);
+    void readAll(const QString &prefix);
+
+    const QMap<QString, QByteArray> &m_files;
+    QString m_skipped;
+    QStringList m_within; ///< the folders that led here, by prefix
+    int m_count = 0;
+};
+
+QList<YamlValue> FolderReader::documentsOf(const QString &file)
+{
+    auto documents = readYamlDocuments(m_files.value(file), MergeKeys::Resolved);
+    if (!documents) {
+        const YamlError &error = documents.error();
+        content.faults.append(
+            {FolderFault::Kind::Unreadable, error.message, file, error.position.line});
+        return {};
     }
-    for (const QString &key : objects->value(0).keys()) {
-        if (key != u"apiVersion" && key != u"kind" && key != u"resources") {
-            return std::unexpected(u"%1: \"%2\" is not known here"_s.arg(path, key));
-        }
-    }
-    QStringList resources;
-    for (const auto resource : objects->value(0)["resources"_L1].toArray()) {
-        resources << QDir::cleanPath(prefix + resource.toString());
-    }
-    return resources;
+    documents->removeIf([](const YamlValue &document) { return document.isNull(); });
+    return *documents;
 }
 
-/// What a folder consists of: files and folders, by path.
-std::expected<QStringList, QString> resourcesOf(
-    const QMap<QString, QByteArray> &files, const QString &prefix, const OpenEncrypted &open)
+void FolderReader::readListed(const QString &file, const QString &prefix)
 {
-    for (const QString &name :
-        {u"kustomization.yaml"_s, u"kustomization.yml"_s, u"Kustomization"_s}) {
-        if (files.contains(prefix + name)) {
-            return listedIn(files, prefix + name, prefix, open);
+    static const QRegularExpression remote(uR"(://|\Agit@|\Agithub\.com/)"_s);
+    const YamlValue listing = documentsOf(file).value(0);
+    const qsizetype first = content.manifests.size();
+    for (const YamlValue::Entry &entry : listing.entries()) {
+        if (entry.key != u"apiVersion" && entry.key != u"kind" && entry.key != u"resources") {
+            content.faults.append(
+                {FolderFault::Kind::NotKnown, entry.key, file, entry.keyPosition.line});
+        }
+        if (entry.key != u"resources" && entry.key != u"components" && entry.key != u"bases") {
+            continue;
+        }
+        for (const YamlValue &resource : entry.value.items()) {
+            const int line = resource.position().line;
+            if (resource.text().contains(remote)) {
+                content.faults.append({FolderFault::Kind::NotKnown, resource.text(), file, line});
+            } else {
+                read(QDir::cleanPath(prefix + resource.text()), file, line);
+            }
         }
     }
+    const YamlValue *space = listing.find(u"namespace");
+    for (qsizetype i = first; space != nullptr && i < content.manifests.size(); ++i) {
+        QJsonObject &object = content.manifests[i].object;
+        QJsonObject metadata = object.value(u"metadata").toObject();
+        metadata.insert(u"namespace", space->text());
+        object.insert(u"metadata", metadata);
+    }
+}
+
+void FolderReader::readAll(const QString &prefix)
+{
     QStringList resources;
-    for (auto it = files.lowerBound(prefix); it != files.cend() && it.key().startsWith(prefix);
+    for (auto it = m_files.lowerBound(prefix); it != m_files.cend() && it.key().startsWith(prefix);
         ++it) {
         const QString rest = it.key().sliced(prefix.size());
         const bool isManifest = rest.endsWith(u".yaml") || rest.endsWith(u".yml");
@@ -88,46 +106,92 @@ std::expected<QStringList, QString> resourcesOf(
         }
     }
     resources.removeDuplicates();
-    return resources;
+    for (const QString &resource : std::as_const(resources)) {
+        read(resource, {}, 0);
+    }
 }
 
-/// `within`: the folders that led here, by prefix.
-Objects objectsBelow(const QMap<QString, QByteArray> &files,
-    const QString &folder,
-    const QStringList &within,
-    const OpenEncrypted &open)
+void FolderReader::read(const QString &path, const QString &listing, int line)
 {
-    const QString prefix = prefixOf(folder);
-    const auto first = files.lowerBound(prefix);
-    if (first == files.cend() || !first.key().startsWith(prefix)) {
-        return std::unexpected(u"kustomization path not found: %1"_s.arg(folder));
-    }
-    if (within.contains(prefix)) {
-        return std::unexpected(u"%1: leads back to itself"_s.arg(folder));
-    }
-    const auto resources = resourcesOf(files, prefix, open);
-    if (!resources) {
-        return std::unexpected(resources.error());
-    }
-    QList<QJsonObject> all;
-    for (const QString &resource : *resources) {
-        const auto objects = files.contains(resource)
-            ? objectsOfFile(files, resource, open)
-            : objectsBelow(files, resource, within + QStringList {prefix}, open);
-        if (!objects) {
-            return objects;
+    if (m_files.contains(path)) {
+        if (path.section(u'/', -1) != m_skipped) {
+            for (const YamlValue &document : documentsOf(path)) {
+                content.manifests.append(
+                    {toJson(document).toObject(), path, document.position().line});
+            }
         }
-        all += *objects;
+        return;
     }
-    return all;
+    const QString prefix = prefixOf(path);
+    const auto first = m_files.lowerBound(prefix);
+    if (first == m_files.cend() || !first.key().startsWith(prefix)) {
+        content.faults.append({FolderFault::Kind::Missing, path, listing, line});
+        return;
+    }
+    if (m_within.contains(prefix) || ++m_count > kMostResources) {
+        content.faults.append({FolderFault::Kind::Loop, path, listing, line});
+        return;
+    }
+    static const QStringList names {
+        u"kustomization.yaml"_s, u"kustomization.yml"_s, u"Kustomization"_s};
+    const auto name = std::ranges::find_if(
+        names, [&](const QString &one) { return m_files.contains(prefix + one); });
+    m_within.append(prefix);
+    if (name == names.cend()) {
+        readAll(prefix);
+    } else {
+        readListed(prefix + *name, prefix);
+    }
+    m_within.removeLast();
+}
+
+/// As kustomize-controller would say it.
+QString wordsOf(const FolderFault &fault)
+{
+    switch (fault.kind) {
+    case FolderFault::Kind::Missing:
+        return u"kustomization path not found: %1"_s.arg(fault.what);
+    case FolderFault::Kind::Unreadable:
+        return u"%1: yaml: line %2: %3"_s.arg(fault.file, QString::number(fault.line), fault.what);
+    case FolderFault::Kind::Loop:
+        return u"%1: leads back to itself"_s.arg(fault.what);
+    case FolderFault::Kind::NotKnown:
+        return u"%1: \"%2\" is not known here"_s.arg(fault.file, fault.what);
+    }
+    Q_UNREACHABLE_RETURN({});
 }
 
 } // namespace
 
-Objects objectsOfFolder(
+FolderContent readFolder(
+    const QMap<QString, QByteArray> &files, const QString &folder, const QString &skipped)
+{
+    FolderReader reader(files, skipped);
+    reader.read(folder, {}, 0);
+    return reader.content;
+}
+
+std::expected<QList<QJsonObject>, QString> objectsOfFolder(
     const QMap<QString, QByteArray> &files, const QString &folder, const OpenEncrypted &open)
 {
-    return objectsBelow(files, folder, {}, open);
+    const FolderContent content = readFolder(files, folder);
+    if (!content.faults.isEmpty()) {
+        return std::unexpected(wordsOf(content.faults.first()));
+    }
+    QList<QJsonObject> objects;
+    for (const Manifest &manifest : content.manifests) {
+        if (!manifest.isEncrypted()
+            || std::ranges::count(content.manifests, manifest.file, &Manifest::file) > 1) {
+            objects.append(manifest.object);
+            continue;
+        }
+        const auto clear = open(files.value(manifest.file));
+        if (!clear) {
+            return std::unexpected(manifest.file + u": "_s + clear.error());
+        }
+        objects.append(toJson(*clear).toObject());
+    }
+    return objects;
 }
 
 } // namespace castello

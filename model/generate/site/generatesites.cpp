@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QByteArray kContainerfile = R"(# A Hugo site, served by a web server that needs no rights.
-FROM ghcr.io/gohugoio/hugo:v0.147.0 AS build
+FROM ghcr.io/gohugoio/hugo:v0.168.0 AS build
 USER root
 WORKDIR /site
 COPY . .
@@ -41,7 +41,7 @@ YamlValue login(const QString &registry)
 {
     const bool isGitHub = registry == u"ghcr.io";
     return map({
-        {u"uses"_s, u"docker/login-action@v3"_s},
+        {u"uses"_s, u"docker/login-action@v4"_s},
         {u"with"_s,
             map({
                 {u"registry"_s, registry},
@@ -61,14 +61,14 @@ YamlValue workflow(const App &app)
         = u"echo \"tag=%1-${GITHUB_SHA::7}-$(date +%s)\" >> \"$GITHUB_OUTPUT\""_s.arg(app.follow);
     const YamlValue steps = YamlValue::sequence({
         map({
-            {u"uses"_s, u"actions/checkout@v4"_s},
+            {u"uses"_s, u"actions/checkout@v7"_s},
             {u"with"_s, // themes are submodules, and dates of pages come from the history
                 map({{u"submodules"_s, u"recursive"_s}, {u"fetch-depth"_s, 0}})},
         }),
         login(registryOf(name)),
         map({{u"id"_s, u"version"_s}, {u"run"_s, tag}}),
         map({
-            {u"uses"_s, u"docker/build-push-action@v6"_s},
+            {u"uses"_s, u"docker/build-push-action@v7"_s},
             {u"with"_s,
                 map({
                     {u"context"_s, u"."_s},

@@ -107,6 +107,12 @@ void addDiskNotes(PlanDraft &draft, const QList<Machine> &machines)
                 Text::tr("%1 has the disk %2 (%3), which the castle does not ask for; it stays")
                     .arg(machine.name, disk, vm.disks.value(disk).toString()));
         }
+        for (const QString &volume : vm.proxmox.unusedDisks) {
+            draft.plan.notes.append(
+                Text::tr("%1 has the unused disk %2, which keeps its room until you remove it "
+                         "under Hardware, or the machine goes")
+                    .arg(machine.name, volume));
+        }
         for (const DiskMatch &disk : matchDisks(machine, vm)) {
             if (disk.isTooLarge()) {
                 larger.append(u"%1 (%2 > %3)"_s.arg(
@@ -118,6 +124,21 @@ void addDiskNotes(PlanDraft &draft, const QList<Machine> &machines)
         draft.plan.notes.append(
             Text::tr("disks never shrink, so that these stay larger than the castle says: %1")
                 .arg(larger.join(", "_L1)));
+    }
+}
+
+void addHaNote(PlanDraft &draft, const QList<Machine> &machines)
+{
+    QStringList names;
+    for (const Machine &machine : machines) {
+        if (draft.touches(machine.id) && draft.ownership.ours.value(machine.id).proxmox.isUnderHa) {
+            names.append(machine.name);
+        }
+    }
+    if (!names.isEmpty()) {
+        draft.plan.notes.append(Text::tr(
+            "these are under HA, so that the HA manager is asked to stop and start them: %1")
+                .arg(names.join(", "_L1)));
     }
 }
 
@@ -239,6 +260,7 @@ public:
             }
         }
         addDiskNotes(draft, staying);
+        addHaNote(draft, staying);
     }
 };
 

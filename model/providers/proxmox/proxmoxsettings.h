@@ -69,6 +69,9 @@ struct ProxmoxOptions
     VmidRange vmids {}; ///< of its group; never seen
     QString cpuType {}; ///< empty = what Talos runs on everywhere
     bool hasCloudInitDrive = false; ///< only seen: every VM of ours gets one
+    bool isUnderHa = false; ///< only seen
+    QStringList
+        unusedDisks {}; ///< only seen: volumes that somebody detached, which keep their room
     friend bool operator==(const ProxmoxOptions &, const ProxmoxOptions &) = default;
 };
 

@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/generate/storagemachines.h"
+#include "model/versions/locks.h"
 #include "qml/canvas/scene/automaticlayout.h"
 #include "qml/canvas/scene/scenemetrics.h"
 
@@ -78,6 +79,13 @@ Chain trafficChain(const Castle &castle)
         if (chain.network.isEmpty() && address) {
             chain.network = networkOf(castle, *address);
         }
+    }
+    if (components.gatewayApi) {
+        chain.items.append(service(u"components.gatewayApi"_s,
+            ItemKind::Gateway,
+            u"gateway"_s,
+            u"Gateway API"_s,
+            {components.gatewayApi->hosts.value(0, versionOf(castle, Product::GatewayApi))}));
     }
     if (components.certManager) {
         const bool isStaging = components.certManager->issuer == AcmeIssuer::Staging;
@@ -175,30 +183,83 @@ double widthOf(const QList<Chain> &chains)
     return width;
 }
 
-/// In rows of their own below the others; each hangs from what leads people to it.
-void addApps(const SceneInput &input, Scene &scene, double top)
+/// A card that stands by itself, and the key of what leads to it.
+struct Workload
 {
-    const QMap<QString, App> &apps = input.castle.apps;
-    const QList<QPointF> places = flowInRows(QList<QSizeF>(apps.size(), kServiceSize));
+    CanvasItem item;
+    QString above;
+};
+
+QList<Workload> workloadsOf(const Castle &castle, const Scene &scene)
+{
+    const QString ingress = u"components.traefik"_s;
+    const QString network = networkPath(firstNetwork(machinesOf(castle)));
+    const QString flux = u"versions.flux"_s;
+    const auto wayTo = [&](const QString &host) {
+        return !host.isEmpty() && scene.find(ingress) ? ingress : network;
+    };
+    const auto reach = [](const QString &host) {
+        return host.isEmpty() ? Text::tr("inside the cluster") : host;
+    };
+    QList<Workload> all;
+    for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
+        all.append({service(appPath(name), ItemKind::App, u"app"_s, name, {reach(app.host)}),
+            wayTo(app.host)});
+        all.last().item.kindName = Text::tr("Application");
+    }
+    for (const auto &[name, chart] : castle.charts.asKeyValueRange()) {
+        all.append(
+            {service(chartPath(name), ItemKind::Chart, u"chart"_s, name, {chart.version}), flux});
+        all.last().item.kindName = Text::tr("Chart");
+    }
+    const Components &has = castle.components;
+    if (has.monitoring) {
+        all.append({service(u"components.monitoring"_s,
+                        ItemKind::Monitoring,
+                        u"monitoring"_s,
+                        Text::tr("Monitoring"),
+                        {reach(has.monitoring->host)}),
+            has.monitoring->host.isEmpty() ? flux : wayTo(has.monitoring->host)});
+    }
+    if (has.metricsServer) {
+        all.append({service(u"components.metricsServer"_s,
+                        ItemKind::Metrics,
+                        u"metrics"_s,
+                        Text::tr("Metrics"),
+                        {u"metrics-server"_s}),
+            flux});
+    }
+    if (has.alerts) {
+        all.append({service(u"components.alerts"_s,
+                        ItemKind::Alerts,
+                        u"alerts"_s,
+                        Text::tr("Alerts"),
+                        {Text::tr("when Flux fails")}),
+            flux});
+    }
+    return all;
+}
+
+/// In rows of their own below the others.
+void addWorkloads(const SceneInput &input, Scene &scene, double top)
+{
+    const QList<Workload> workloads = workloadsOf(input.castle, scene);
+    const QList<QPointF> places = flowInRows(QList<QSizeF>(workloads.size(), kServiceSize));
     const double width = places.isEmpty()
         ? 0
         : std::ranges::max(places, {}, &QPointF::x).x() + kServiceSize.width();
     const QPointF corner(snappedToGrid(scene.bounds().center().x() - width / 2), top);
-    const QString ingress = u"components.traefik"_s;
-    const QString network = networkPath(firstNetwork(machinesOf(input.castle)));
     QList<QRectF> taken = takenAreas(input, scene);
     qsizetype place = 0;
-    for (const auto &[name, app] : apps.asKeyValueRange()) {
-        CanvasItem item = service(appPath(name),
-            ItemKind::App,
-            u"app"_s,
-            name,
-            {app.host.isEmpty() ? Text::tr("inside the cluster") : app.host});
-        item.kindName = Text::tr("Application");
+    for (auto [item, above] : workloads) {
         item.state = input.live.stateOfService(item.path);
+        if (const auto time = input.live.forecastOf(item.path)) {
+            item.lines.prepend(Text::tr("up about %n min after Flux",
+                nullptr,
+                int(std::chrono::ceil<std::chrono::minutes>(*time).count())));
+        }
         item.area = placeOf(input, item.key, {corner + places.at(place++), kServiceSize}, taken);
         taken.append(item.area);
-        const QString above = !app.host.isEmpty() && scene.find(ingress) ? ingress : network;
         if (scene.find(above)) {
             scene.edges.append({item.key, above, kServiceSize.width() / 2});
         }
@@ -230,7 +291,7 @@ void addServices(const SceneInput &input, Scene &scene)
         scene.items.append(chain.items);
         connectChain(chain, scene);
     }
-    addApps(input,
+    addWorkloads(input,
         scene,
         chains.isEmpty() ? top : top + roundedUpToGrid(kServiceSize.height()) + kItemGap);
 }

@@ -116,6 +116,7 @@ std::shared_ptr<Site> Stage::open()
     site->isLab = true; // secrets are encrypted for whoever the key store knows
     site->contract = TalosContract::find(castle.versions.contract).value();
     site->filesFolder = m_folder.filePath(u"infrastructure"_s);
+    site->castleFile = castleFile;
     site->stateFolder = m_folder.filePath(journal);
     site->clock = isHasty ? std::make_shared<HastyClock>(universe.scheduler)
                           : std::make_shared<VirtualClock>(universe.scheduler);

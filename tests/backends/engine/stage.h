@@ -47,6 +47,7 @@ public:
     bool isHasty = false;
     /// The folder of the journal; another one is another computer's, on which the same castle lies.
     QString journal = QStringLiteral("journal");
+    QString castleFile; ///< its name in Site::filesFolder; empty = none, as in a rehearsal
 
     /// What becomes of a call that is made now (`POST /api2/json/nodes/pve/qemu`, `192.168.1.151
     /// Bootstrap`); may be none.

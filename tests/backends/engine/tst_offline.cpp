@@ -37,6 +37,7 @@ public:
             {{u"harbor.lan"_s, u"registry"_s}}};
         auto &registries = universe.guests.closedHouse.emplace();
         registries.insert(u"https://factory.lan/v2"_s, {kAuthority, {}});
+        registries.insert(u"ssh://git.lan"_s, {});
         for (const QString &name :
             {u"ghcr.io"_s, u"gcr.io"_s, u"docker.io"_s, u"registry.k8s.io"_s}) {
             castle.cluster.registryMirrors.insert(name, u"https://harbor.lan/v2/"_s + name);
@@ -135,6 +136,11 @@ private Q_SLOTS:
             without([](Castle &it) { it.cluster.registryMirrors.clear(); }), u"connection refused");
         CASTELLO_SAYS(without([](Castle &it) { it.sources.authorities.remove(u"harbor.lan"_s); }),
             u"unknown authority");
+        CASTELLO_SAYS(without([](Castle &it) { it.sources.charts.clear(); }), u"infra-longhorn");
+        CASTELLO_SAYS(without([](Castle &it) {
+            it.gitops.workloads->remote = u"ssh://git@github.com/a/b"_s;
+        }),
+            u"github.com: connection refused");
         CASTELLO_SAYS(without([](Castle &it) { it.sources.credentials.clear(); }), u"401");
         CASTELLO_SAYS(without([](Castle &it) { it.networks.first().ntp.clear(); }), u"clock");
     }

@@ -141,7 +141,7 @@ private Q_SLOTS:
         stage.castle.versions.longhorn = u"1.9.2"_s;
         QCOMPARE(deployFailure(stage), QString());
         stage.castle.versions.longhorn = u"1.12.1"_s;
-        CASTELLO_SAYS(deployFailure(stage), u"1.10.2 → 1.11.0 → 1.12.1");
+        CASTELLO_SAYS(deployFailure(stage), u"1.10.2 → 1.11.3 → 1.12.1");
         stage.castle.versions.longhorn = u"1.10.2"_s;
         QCOMPARE(deployFailure(stage), QString());
     }

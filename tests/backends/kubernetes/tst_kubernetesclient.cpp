@@ -31,6 +31,8 @@ private Q_SLOTS:
     void explains();
     void drains();
     void drainLeavesWhatComesBack();
+    void drainsAroundALastReplica_data();
+    void drainsAroundALastReplica();
     void uncordons();
     void drainWaitsForABudget();
     void drainGivesUp();
@@ -314,6 +316,48 @@ void TestKubernetesClient::drainLeavesWhatComesBack()
                   u"w-1"_s, DrainScope::WhatMovesOn, std::make_shared<QuickClock>(), 60s, {}, {}))
             .has_value());
     QCOMPARE(evicted, QByteArrayList {"/api/v1/namespaces/apps/pods/web/eviction"});
+}
+
+void TestKubernetesClient::drainsAroundALastReplica_data()
+{
+    QTest::addColumn<DrainScope>("scope");
+    QTest::addColumn<int>("replicas"); // that the volume is to have; one is healthy, on w-1
+    QTest::addColumn<QByteArray>("attachedTo");
+    QTest::addColumn<bool>("isDrained");
+    QTest::newRow("a restart") << DrainScope::WhatMovesOn << 1 << "w-2"_ba << true;
+    QTest::newRow("a removal") << DrainScope::All << 1 << "w-2"_ba << false;
+    QTest::newRow("still attached") << DrainScope::WhatMovesOn << 1 << "w-1"_ba << false;
+    QTest::newRow("another is rebuilt") << DrainScope::WhatMovesOn << 2 << "w-2"_ba << false;
+    QTest::newRow("between two machines") << DrainScope::WhatMovesOn << 2 << ""_ba << false;
+}
+
+void TestKubernetesClient::drainsAroundALastReplica()
+{
+    QFETCH(const DrainScope, scope);
+    QFETCH(const int, replicas);
+    QFETCH(const QByteArray, attachedTo);
+    const ScriptedServer server([&](const ReceivedRequest &request) {
+        if (request.method == "POST") {
+            return refusal("429 Too Many Requests",
+                "Cannot evict pod as it would violate the pod's disruption budget.");
+        }
+        if (request.target.contains("/volumes")) {
+            return listOf({R"({"metadata":{"name":"v"},"spec":{"numberOfReplicas":)"
+                + QByteArray::number(replicas) + R"(},"status":{"currentNodeID":")" + attachedTo
+                + R"("}})"});
+        }
+        if (request.target.contains("/replicas")) {
+            return listOf(
+                {R"({"spec":{"volumeName":"v","nodeID":"w-1","healthyAt":"2026-01-01T00:00:00Z"}})",
+                    R"({"spec":{"volumeName":"v","nodeID":"w-2","healthyAt":""}})"});
+        }
+        return listOf({podJson(
+            "im", R"(,"ownerReferences":[{"kind":"InstanceManager","controller":true}])")});
+    });
+    QTEST(
+        await(clientOf(server).drain(u"w-1"_s, scope, std::make_shared<QuickClock>(), 20s, {}, {}))
+            .has_value(),
+        "isDrained");
 }
 
 void TestKubernetesClient::uncordons()

@@ -223,6 +223,9 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
     site->castle.gitops.workloads->remote = m_git.url();
     site->castle.secrets.operators = {identity.recipient().toString()};
     site->castle.secrets.cluster.clear();
+    for (const QString &chart : chartsOf(site->castle).keys()) { // nothing asks the internet
+        site->castle.sources.charts.insert(chart, u"https://"_s + local(freePort()));
+    }
     site->castleId = QUuid::createUuid();
     site->clock = std::make_shared<SystemClock>();
     const auto keys = std::make_shared<MemoryKeyStore>();
@@ -231,7 +234,9 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
     site->filesFolder = path(u"castle"_s);
     site->workloads = GitCopy {path(u"copy"_s), {m_git.url(), u"main"_s, {}}};
 
-    const auto files = generateFlux(site->castle);
+    // Flux's own objects are applied below, as far as they are needed.
+    const auto files = generateFlux(
+        site->castle, {"{apiVersion: v1, kind: Namespace, metadata: {name: flux-system}}\n"});
     QVERIFY(files);
     const auto update
         = await(prepareUpdate(*site->workloads, {site->castleId, site->castle.name, *files}, {}));
@@ -273,9 +278,9 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
         revision ? qPrintable(*revision) : lastWords().constData());
 
     // Each part is there, and Flux has begun with those that need no other one.
-    const auto parts = fluxKustomizations(site->castle);
+    const auto parts = fluxParts(site->castle);
     QVERIFY(parts && parts->size() > 5);
-    for (const FluxKustomization &part : *parts) {
+    for (const FluxPart &part : *parts) {
         const auto found = await(objects.read(fluxKustomization(part.name), {}));
         QVERIFY2(found && *found, qPrintable(part.name));
     }

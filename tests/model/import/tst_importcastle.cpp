@@ -216,6 +216,7 @@ kubernetesVersion: v1.33.1
 endpoint: https://10.1.0.10:6443
 domain: lab.local
 clusterPodNets: [10.42.0.0/16]
+clusterSvcNets: [10.43.0.0/16]
 cniConfig: {name: none}
 patches:
   - "@./global.yaml"
@@ -265,6 +266,7 @@ nodes:
     QCOMPARE(castle.cluster.cni, Cni::None);
     QCOMPARE(castle.cluster.dnsDomain, u"lab.local"_s);
     QCOMPARE(castle.cluster.podSubnet.toString(), u"10.42.0.0/16"_s);
+    QCOMPARE(castle.cluster.serviceSubnet.toString(), u"10.43.0.0/16"_s);
     QCOMPARE(castle.cluster.patches.size(), 2); // of every group
     const Network lan = castle.networks.value(u"lan"_s);
     QCOMPARE(lan.cidr.toString(), u"10.1.0.0/24"_s);

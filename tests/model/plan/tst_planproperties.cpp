@@ -91,6 +91,9 @@ public:
         case StepKind::AwaitReady:
             join(step);
             break;
+        case StepKind::TakeVersions:
+            gitOps().takenVersions.clear();
+            break;
         case StepKind::PushWorkloads:
             gitOps().isPushed = true;
             break;
@@ -275,7 +278,7 @@ ObservedWorld randomWorld(const Castle &castle)
     world.gitOps->isPushed = chance(2);
     world.gitOps->isInstalled = chance(2);
     world.gitOps->isConnected = chance(2);
-    const auto parts = fluxKustomizations(castle);
+    const auto parts = fluxParts(castle);
     for (const FluxKustomization &part : *parts) {
         if (chance(2)) {
             world.gitOps->kustomizations.append({part.name, chance(2), {}});

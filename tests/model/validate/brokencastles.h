@@ -128,6 +128,75 @@ inline QList<BrokenCastle> brokenCastles()
         u"app-host"_s,
         u"apps = {blog: {image: 'blog:1', host: example.org}}"_s,
         u"apps.blog.host"_s);
+    const auto chart = [](const QString &name, const QString &more = {}) {
+        return u"charts.%1 = {repository: 'https://charts.example.org', version: 1.0.0, %2}\n"_s
+            .arg(name, more);
+    };
+    row("a chart named like a component",
+        u"chart-name"_s,
+        chart(u"traefik"_s),
+        u"charts.traefik"_s);
+    row("a chart in Longhorn's namespace",
+        u"chart-name"_s,
+        chart(u"a"_s, u"namespace: longhorn-system"_s),
+        u"charts.a"_s);
+    row("two charts in one namespace",
+        u"chart-name"_s,
+        chart(u"a"_s) + chart(u"b"_s, u"namespace: a"_s),
+        u"charts.b"_s);
+    row("a chart with a login",
+        u"chart-source"_s,
+        u"charts.a = {repository: 'https://u:p@example.org', version: 1.0.0}"_s,
+        u"charts.a.repository"_s);
+    row("a chart with a range",
+        u"version-form"_s,
+        u"charts.a = {repository: 'https://example.org', version: 1.x}"_s,
+        u"charts.a.version"_s);
+    row("a chart after nothing",
+        u"chart-order"_s,
+        chart(u"a"_s, u"after: [traefik]"_s),
+        u"charts.a.after"_s);
+    row("a chart after itself",
+        u"chart-order"_s,
+        chart(u"a"_s, u"after: [a]"_s),
+        u"charts.a.after"_s);
+    row("a password among values",
+        u"chart-secret"_s,
+        chart(u"a"_s, u"values: {auth: {password: hunter2}}"_s),
+        u"charts.a.values"_s);
+    row("alerts with another secret",
+        u"alerts-credentials"_s,
+        u"components.alerts = {provider: generic, credentials: age-operator}"_s,
+        u"components.alerts.credentials"_s);
+    row("monitoring without room",
+        u"monitoring-storage"_s,
+        u"components.monitoring = {storage: 100MiB}"_s,
+        u"components.monitoring.storage"_s);
+    row("Grafana's name without an ingress",
+        u"app-host"_s,
+        u"components.monitoring = {host: example.org}"_s,
+        u"components.monitoring.host"_s);
+    row("Gateway API without an ingress",
+        u"gateway"_s,
+        u"components.gatewayApi = {}"_s,
+        u"components.gatewayApi"_s);
+    const QString certificates = blog + u"components.certManager = {email: anna@tazlab.net}\n"_s;
+    row("a wildcard by HTTP",
+        u"certificate-challenge"_s,
+        certificates + u"components.gatewayApi = {hosts: ['*.example.org']}"_s,
+        u"components.gatewayApi.hosts.0"_s);
+    row("a page that browsers warn of",
+        u"certificate-staging"_s,
+        certificates + u"apps = {blog: {image: 'blog:1', host: example.org}}"_s,
+        u"components.certManager.issuer"_s);
+    row("cert-manager without v",
+        u"version-form"_s,
+        u"versions.certManager = 1.21.1"_s,
+        u"versions.certManager"_s);
+    row("a virtual address where no control plane is",
+        u"endpoint-outside"_s,
+        u"networks.storage = {cidr: 10.9.0.0/24}\n"_s + vip + u" = 10.9.0.5"_s,
+        vip);
     row("applications without Flux",
         u"flux-missing"_s,
         u"gitops = {}\napps = {blog: {image: 'blog:1'}}"_s,

@@ -41,7 +41,7 @@ private Q_SLOTS:
     {
         const QStringList known
             = u"longhorn addressPool charts dataDisks encryptedUpgrade diskGrowth"_s.split(u' ');
-        for (int i = 0; i <= int(Product::CertManager); ++i) {
+        for (int i = 0; i <= int(Product::GatewayApi); ++i) {
             const ProductVersions &product = catalogue(Product(i));
             QVERIFY(!product.title.isEmpty() && product.findRelease(product.usual));
             QVERIFY(product.advisoriesOf(product.usual, known).isEmpty());

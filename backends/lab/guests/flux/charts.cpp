@@ -3,6 +3,7 @@
 #include "backends/lab/guests/flux/charts.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 namespace castello::lab {
 
@@ -67,6 +68,21 @@ QList<QJsonObject> definitionsOf(const QString &chart)
         definitions.append(definition(kind));
     }
     return definitions;
+}
+
+// Source: kubernetes-sigs/gateway-api v1.5.1.
+QMap<QString, QByteArray> upstreamFiles(const QString &url)
+{
+    QMap<QString, QByteArray> files;
+    if (url.contains(u"/gateway-api")) {
+        for (const QString &kind : {u"Gateway"_s, u"HTTPRoute"_s}) {
+            const QString plural = kind.toLower() + u's';
+            files.insert(u"config/crd/standard/%1.yaml"_s.arg(plural),
+                QJsonDocument(definition({u"gateway.networking.k8s.io/v1"_s, kind, plural}))
+                    .toJson());
+        }
+    }
+    return files;
 }
 
 QJsonObject definition(const ObjectKind &kind)

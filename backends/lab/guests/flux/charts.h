@@ -13,6 +13,9 @@ namespace castello::lab {
 /// lab does not know.
 [[nodiscard]] QList<QJsonObject> definitionsOf(const QString &chart);
 
+/// The files of a Git repository on the internet that castles read, by path; none of others.
+[[nodiscard]] QMap<QString, QByteArray> upstreamFiles(const QString &url);
+
 /// A definition of a kind, short as it can be.
 [[nodiscard]] QJsonObject definition(const ObjectKind &kind);
 

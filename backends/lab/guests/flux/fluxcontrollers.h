@@ -17,6 +17,8 @@ namespace castello::lab {
 class FluxControllers
 {
 public:
+    std::optional<QStringList> house; ///< as of SourceController::tick
+
     /// `git` may be null: then no repository is reached. `machines`: those that run pods.
     void tick(ObjectStore &objects,
         const GitSource *git,
@@ -31,7 +33,7 @@ public:
             return found != nullptr && isTrue(*found, QStringLiteral("Available"));
         };
         if (runs(QStringLiteral("source-controller"))) {
-            m_sources.tick(objects, git, now);
+            m_sources.tick(objects, git, house, now);
         }
         if (runs(QStringLiteral("kustomize-controller"))) {
             m_kustomizations.tick(objects, git, now);

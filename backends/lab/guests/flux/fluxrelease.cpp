@@ -31,6 +31,8 @@ const QList<ObjectKind> &kinds()
         {u"image.toolkit.fluxcd.io/v1"_s, u"ImageRepository"_s, u"imagerepositories"_s},
         {u"image.toolkit.fluxcd.io/v1"_s, u"ImagePolicy"_s, u"imagepolicies"_s},
         {u"image.toolkit.fluxcd.io/v1"_s, u"ImageUpdateAutomation"_s, u"imageupdateautomations"_s},
+        {u"notification.toolkit.fluxcd.io/v1beta3"_s, u"Alert"_s, u"alerts"_s},
+        {u"notification.toolkit.fluxcd.io/v1beta3"_s, u"Provider"_s, u"providers"_s},
         {u"notification.toolkit.fluxcd.io/v1"_s, u"Receiver"_s, u"receivers"_s},
     };
     return all;

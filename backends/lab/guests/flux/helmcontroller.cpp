@@ -33,10 +33,12 @@ bool hasSource(const ObjectStore &objects, const QJsonObject &release)
     return found != nullptr && isTrue(*found);
 }
 
+/// Only Helm's legacy wait asks for it. Source: fluxcd/cli-utils, kstatus, serviceConditions.
 bool hasItsAddress(const ObjectStore &objects, const QJsonObject &release)
 {
     const QJsonValue type = release["spec"_L1]["values"_L1]["service"_L1]["spec"_L1]["type"_L1];
     return type.toString() != u"LoadBalancer"
+        || release[u"spec"][u"waitStrategy"][u"name"] != "legacy"_L1
         || !objects.list(u"metallb.io/v1beta1"_s, u"IPAddressPool"_s).isEmpty()
         || !objects.list(u"cilium.io/v2"_s, u"CiliumLoadBalancerIPPool"_s).isEmpty();
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/flux/kustomizecontroller.h"
 
+#include "backends/lab/guests/flux/charts.h"
 #include "backends/lab/guests/flux/decryption.h"
 #include "model/generate/flux/manifestfolder.h"
 
@@ -125,6 +126,9 @@ const QMap<QString, QByteArray> &KustomizeController::filesOf(
     if (m_revision != revision) {
         m_revision = revision;
         m_files = git->files(url, revision.section(u':', -1));
+        if (m_files.isEmpty()) {
+            m_files = upstreamFiles(url);
+        }
     }
     return m_files;
 }
@@ -201,7 +205,7 @@ Condition KustomizeController::reconcile(ObjectStore &objects,
         run.isApplied = true;
     }
     if (!run.isApplied) { // the last try failed, and the next is to come
-        const auto old = kustomization["status"_L1]["conditions"_L1][0];
+        const QJsonValue old = kustomization["status"_L1]["conditions"_L1].toArray().last(); // Ready
         return {u"Ready"_s, u"False"_s, old["reason"_L1].toString(), old["message"_L1].toString()};
     }
     const QString sick = spec["wait"_L1].toBool() ? ailing(objects, run.applied) : QString();
@@ -248,7 +252,14 @@ void KustomizeController::tick(ObjectStore &objects, const GitSource *git, Sched
         if (!run.request.isEmpty()) {
             status["lastHandledReconcileAt"_L1] = run.request;
         }
-        if (!run.revision.isEmpty()) {
+        if (condition.reason == u"ArtifactFailed") { // as kustomize-controller 1.9.6 was seen to
+            status = withCondition(withCondition(status, condition, now),
+                {u"Reconciling"_s,
+                    u"True"_s,
+                    u"ProgressingWithRetry"_s,
+                    u"Fetching manifests for revision "_s + run.revision},
+                now);
+        } else if (!run.revision.isEmpty()) {
             status["lastAttemptedRevision"_L1] = run.revision;
         }
         if (condition.status == u"True") {

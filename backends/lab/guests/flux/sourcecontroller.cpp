@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/flux/sourcecontroller.h"
 
+#include "backends/lab/guests/flux/charts.h"
 #include "backends/lab/guests/objects/conditions.h"
+
+#include <QUrl>
 
 namespace castello::lab {
 
@@ -35,11 +38,28 @@ QString missingKey(const ObjectStore &objects, const QJsonObject &repository)
 
 } // namespace
 
-void SourceController::tick(ObjectStore &objects, const GitSource *git, Scheduler::Time now)
+void SourceController::tick(ObjectStore &objects,
+    const GitSource *git,
+    const std::optional<QStringList> &house,
+    Scheduler::Time now)
 {
+    const auto isOutside = [&](const QJsonObject &source) {
+        const QString host = QUrl(source[u"spec"][u"url"].toString()).host();
+        if (!house || house->contains(host)) {
+            return false;
+        }
+        objects.setStatus(keyOf(source),
+            withCondition(source[u"status"].toObject(),
+                {u"Ready"_s,
+                    u"False"_s,
+                    u"Failed"_s,
+                    u"dial tcp %1: connection refused"_s.arg(host)},
+                now));
+        return true;
+    };
     for (const QString &kind : {u"HelmRepository"_s, u"OCIRepository"_s}) {
         for (const QJsonObject &source : objects.list(kSources, kind)) {
-            if (!isTrue(source)) {
+            if (!isOutside(source) && !isTrue(source)) {
                 const QJsonObject seen {
                     {u"observedGeneration"_s, source["metadata"_L1]["generation"_L1]}};
                 objects.setStatus(keyOf(source),
@@ -54,7 +74,7 @@ void SourceController::tick(ObjectStore &objects, const GitSource *git, Schedule
             = meta["annotations"_L1]["reconcile.fluxcd.io/requestedAt"_L1].toString();
         Look &look = m_looks[keyOf(repository)];
         const qint64 generation = meta["generation"_L1].toInteger();
-        if (repository["spec"_L1]["suspend"_L1].toBool()) {
+        if (repository["spec"_L1]["suspend"_L1].toBool() || isOutside(repository)) {
             continue;
         }
         if (look.request == request && look.generation == generation && now < look.next) {
@@ -63,14 +83,18 @@ void SourceController::tick(ObjectStore &objects, const GitSource *git, Schedule
         look = {request, generation, now + kInterval};
         const QJsonObject spec = repository["spec"_L1].toObject();
         const QString url = spec["url"_L1].toString();
-        const QString branch = spec["ref"_L1]["branch"_L1].toString(u"master"_s);
+        const QString tag
+            = upstreamFiles(url).isEmpty() ? QString() : spec["ref"_L1]["tag"_L1].toString();
+        const QString branch
+            = tag.isEmpty() ? spec["ref"_L1]["branch"_L1].toString(u"master"_s) : tag;
         QJsonObject status = repository["status"_L1].toObject();
         status["observedGeneration"_L1] = generation;
         if (!request.isEmpty()) {
             status["lastHandledReconcileAt"_L1] = request;
         }
         const QString key = missingKey(objects, repository);
-        const auto tip = !key.isEmpty() ? std::unexpected(key)
+        const auto tip = !tag.isEmpty() ? std::expected<QString, QString>(QString(40, u'0'))
+            : !key.isEmpty()            ? std::unexpected(key)
             : git != nullptr            ? git->tip(url, branch)
                                         : std::unexpected(u"no route to host"_s);
         if (tip) {

@@ -12,7 +12,11 @@ namespace castello::lab {
 class SourceController
 {
 public:
-    void tick(ObjectStore &objects, const GitSource *git, Scheduler::Time now);
+    /// `house`: the only hosts that are reached; nothing = all are.
+    void tick(ObjectStore &objects,
+        const GitSource *git,
+        const std::optional<QStringList> &house,
+        Scheduler::Time now);
 
 private:
     struct Look

@@ -56,6 +56,7 @@ Async<std::optional<ObservedVm>> readOneVm(
     vm.id = QString::number(vmid);
     readVmConfig(config->toObject(), &vm);
     vm.isRunning = (*current)[u"status"].toString() == u"running"_s;
+    vm.proxmox.isUnderHa = isTrue((*current)[u"ha"][u"managed"]);
     co_return std::optional(std::move(vm));
 }
 

@@ -424,6 +424,8 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
         const PropertyString disk = PropertyString::parse(text(config.value(key)));
         if (isDrivePlace(key) && disk.bare().contains("cloudinit"_L1)) {
             vm->proxmox.hasCloudInitDrive = true;
+        } else if (key.startsWith(u"unused")) {
+            vm->proxmox.unusedDisks.append(disk.bare());
         } else if (isDrivePlace(key) && isDataDrive(disk)) {
             vm->disks.insert(
                 key, {parseDiskSize(*disk.value(u"size"_s)).value_or(0) / (1024 * 1024)});

@@ -65,6 +65,7 @@ private Q_SLOTS:
         CastleStage stage(smallCastle());
         stage.universe.world.vnets.insert(u"vmbr0"_s, u"office"_s);
         CASTELLO_SAYS(preflightErrors(stage), u"pveum acl modify /sdn/zones/ZONE/vmbr0");
+        CASTELLO_SAYS(preflightErrors(stage), u"Datacenter, SDN, VNets");
         grant(stage, u"/sdn/zones/office/vmbr0"_s, {u"SDN.Use"_s});
         QCOMPARE(preflightErrors(stage), QString());
     }
@@ -86,6 +87,25 @@ private Q_SLOTS:
         grant(stage, u"/mapping/cpu/avx"_s, {u"Mapping.Use"_s});
         QCOMPARE(preflightErrors(stage), QString());
         QCOMPARE(deployFailure(stage), QString());
+    }
+
+    void theCpuModelIsCustomBeforeMappings()
+    {
+        CastleStage stage(smallCastle());
+        stage.universe.world.release = *lab::PveRelease::named(u"8.4"_s);
+        stage.castle.groups[1].proxmox.cpuType = u"custom-avx"_s;
+        stage.universe.world.access.acl.remove(u"/nodes"_s);
+        CASTELLO_SAYS(preflightErrors(stage), u"pveum acl modify /nodes ");
+    }
+
+    void aDiskWasDetachedByHand()
+    {
+        CastleStage stage(smallCastle());
+        QCOMPARE(deployFailure(stage), QString());
+        stage.universe.world.vms.at(400).config.insert(u"unused0"_s, u"local-lvm:vm-400-disk-7"_s);
+        const Plan plan = planOf(stage);
+        QVERIFY(plan.isEmpty());
+        CASTELLO_SAYS(plan.notes.join(u'\n'), u"unused disk local-lvm:vm-400-disk-7");
     }
 
     void storagesHaveOddNames()

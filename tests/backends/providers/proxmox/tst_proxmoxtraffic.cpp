@@ -249,6 +249,16 @@ void TestProxmoxTraffic::asksLittleBeforeFiftyMachines()
     QCOMPARE((*planned)->plan.summary().create, 50);
     QVERIFY2(m_requests.size() <= 25, qPrintable(QString::number(m_requests.size())));
     QVERIFY(count("/cluster/nextid") > 0);
+
+    // The preflight alone, with a token that may ask about tags too.
+    for (const lab::Identity &who : {stageToken(), lab::Identity {stageToken().user, {}}}) {
+        m_bench->world.access.grant(who, u"/"_s, {u"Sys.Audit"_s});
+    }
+    const auto provider = open(castle)->providers.first();
+    m_requests.clear();
+    QVERIFY(runInVirtualTime(m_bench->scheduler, provider->preflight(machinesOf(castle), {})).value());
+    QVERIFY2(m_requests.size() <= 25, qPrintable(QString::number(m_requests.size())));
+    QCOMPARE(count("/cluster/options"), 1);
 }
 
 /// A VMID that was not asked about, and that a VM has which the token may not see.

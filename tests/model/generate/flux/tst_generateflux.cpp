@@ -57,7 +57,7 @@ const QString kRecipient = u"age1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqg
 /// Everything that Flux can be asked for.
 Castle fullCastle()
 {
-    Castle castle = CastleBuilder().allComponents().castle();
+    Castle castle = CastleBuilder().allComponents().extras().castle();
     castle.secrets.cluster = kRecipient;
     castle.secrets.operators = {u"age1operator"_s};
     castle.apps = {
@@ -181,6 +181,9 @@ void TestGenerateFlux::passesTheSchemas()
         u"Deployment"_s,
         u"Service"_s,
         u"Ingress"_s,
+        u"Certificate"_s,
+        u"Provider"_s,
+        u"Alert"_s,
         u"ImageRepository"_s,
         u"ImagePolicy"_s,
         u"ImageUpdateAutomation"_s};
@@ -207,14 +210,9 @@ void TestGenerateFlux::passesTheChartsSchemas()
 void TestGenerateFlux::kustomizeBuildsIt_data()
 {
     QTest::addColumn<Castle>("castle");
-    QTest::addColumn<FluxOptions>("options");
-    Castle bare = CastleBuilder().withoutLonghorn().castle();
-    QTest::newRow("the sample") << CastleBuilder().castle() << FluxOptions {};
-    QTest::newRow("all components") << fullCastle() << FluxOptions {};
-    QTest::newRow("no component") << bare << FluxOptions {};
-    QTest::newRow("with Flux itself")
-        << bare
-        << FluxOptions {"apiVersion: v1\nkind: Namespace\nmetadata:\n  name: flux-system\n"};
+    QTest::newRow("the sample") << CastleBuilder().castle();
+    QTest::newRow("all components") << fullCastle();
+    QTest::newRow("no component") << CastleBuilder().withoutLonghorn().castle();
 }
 
 void TestGenerateFlux::kustomizeBuildsIt()
@@ -224,7 +222,7 @@ void TestGenerateFlux::kustomizeBuildsIt()
         QSKIP("needs kustomize");
     }
     QFETCH(Castle, castle);
-    QFETCH(FluxOptions, options);
+    const FluxOptions options {"apiVersion: v1\nkind: Namespace\nmetadata:\n  name: flux-system\n"};
     QTemporaryDir folder;
     QVERIFY(folder.isValid());
     const QList<GeneratedFile> files = filesOf(castle, options);
@@ -247,23 +245,32 @@ void TestGenerateFlux::dependsOnlyOnWhatExists()
 {
     const QList<GeneratedFile> files = filesOf(fullCastle());
     QSet<QString> names;
+    for (const FluxPart &part : fluxParts(fullCastle()).value_or(QList<FluxPart>())) {
+        for (const QString &name : part.after) {
+            QVERIFY2(names.contains(name), qPrintable(name)); // also: no cycle
+        }
+        names.insert(part.name);
+    }
     QSet<QString> folders;
     for (const GeneratedFile &file : files) {
         folders.insert(u"./"_s + file.path.section(u'/', 0, -2));
     }
     for (const YamlValue &object : objectsOf(files)) {
-        if (object.find(u"kind")->text() != u"Kustomization") {
+        if (object.find(u"kind")->text() != u"Kustomization"
+            || object.find(u"spec", u"sourceRef", u"name")->text() != u"flux-system") {
             continue;
         }
         for (const QString &name : dependenciesOf(object)) {
-            QVERIFY2(names.contains(name), qPrintable(name)); // also: no cycle
+            QVERIFY2(names.contains(name), qPrintable(name));
         }
         names.insert(object.find(u"metadata", u"name")->text());
         QVERIFY(folders.contains(object.find(u"spec", u"path")->text()));
     }
-    QCOMPARE(names.size(), 10);
-    const YamlValue apps = objectOf(files, u"Kustomization", u"apps");
-    QCOMPARE(dependenciesOf(apps).size(), 6); // the whole infrastructure
+    QCOMPARE(names.size(), 17);
+    QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"apps")),
+        (QStringList {u"infra-longhorn"_s, u"infra-traefik"_s}));
+    QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"chart-agenda")),
+        (QStringList {u"chart-notes"_s, u"infra-cert-manager-config"_s}));
 }
 
 void TestGenerateFlux::appsWaitForTheirWayInOnly()
@@ -290,7 +297,7 @@ void TestGenerateFlux::givesTraefikItsAddressFirst()
 {
     const QList<GeneratedFile> files = filesOf(fullCastle());
     QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"infra-traefik")),
-        QStringList {u"infra-metallb-config"_s});
+        (QStringList {u"infra-metallb-config"_s, u"infra-gateway-api"_s}));
     const YamlValue release = objectOf(files, u"HelmRelease", u"traefik");
     QCOMPARE(
         release.find(u"spec", u"values", u"service", u"annotations", u"metallb.io/loadBalancerIPs")
@@ -363,6 +370,10 @@ void TestGenerateFlux::listsFluxItselfWhenGiven()
     QCOMPARE(find(u"clusters/tazlab/flux-system/gotk-components.yaml"_s), "kind: Namespace\n");
     QVERIFY(find(u"clusters/tazlab/flux-system/kustomization.yaml"_s)
             .contains("- gotk-components.yaml\n"));
+    // Also without it: a tree that does not list it would have Flux prune itself.
+    QVERIFY(std::ranges::any_of(filesOf(CastleBuilder().castle()), [](const GeneratedFile &file) {
+        return file.content.contains("- gotk-components.yaml\n");
+    }));
 }
 
 void TestGenerateFlux::marksImagesToFollow()

@@ -276,6 +276,15 @@ void TestMachineConfig::runsPodsOnControlPlanesAlone()
     QVERIFY(!withWorkers.first().find(u"cluster", u"allowSchedulingOnControlPlanes"));
     QVERIFY(withWorkers.first().find(
         u"machine", u"nodeLabels", u"node.kubernetes.io/exclude-from-external-load-balancers"));
+    Castle castle = CastleBuilder().castle();
+    for (const QString &contract : {u"v1.9"_s, u"v1.12"_s, u"v1.14"_s}) {
+        for (const bool runsPods : {false, true}) {
+            castle.cluster.workloadsOnControlPlanes = runsPods;
+            const QByteArray text
+                = emitYamlDocuments(documentsOf(castle, u"controlplane-1"_s, {}, contract));
+            QCOMPARE(text.contains("exclude-from-external-load-balancers"), !runsPods);
+        }
+    }
 }
 
 void TestMachineConfig::leavesTheNetworkToOthers()

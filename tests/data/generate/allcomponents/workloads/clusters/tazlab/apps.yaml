@@ -1,3 +1,49 @@
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: chart-notes
+  namespace: flux-system
+spec:
+  interval: 1h
+  retryInterval: 1m
+  timeout: 15m
+  path: ./infrastructure/tazlab/charts/notes
+  prune: true
+  wait: true
+  sourceRef:
+    kind: GitRepository
+    name: flux-system
+  decryption:
+    provider: sops
+    secretRef:
+      name: sops-age
+---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: chart-agenda
+  namespace: flux-system
+spec:
+  dependsOn:
+    - name: chart-notes
+    - name: infra-cert-manager-config
+  interval: 1h
+  retryInterval: 1m
+  timeout: 15m
+  path: ./infrastructure/tazlab/charts/agenda
+  prune: true
+  wait: true
+  sourceRef:
+    kind: GitRepository
+    name: flux-system
+  decryption:
+    provider: sops
+    secretRef:
+      name: sops-age
+---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -21,6 +67,7 @@ spec:
     secretRef:
       name: sops-age
 ---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -41,6 +88,7 @@ spec:
     secretRef:
       name: sops-age
 ---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -49,15 +97,21 @@ metadata:
 spec:
   dependsOn:
     - name: infra-longhorn
-    - name: infra-metallb
-    - name: infra-metallb-config
     - name: infra-traefik
-    - name: infra-cert-manager
-    - name: infra-cert-manager-config
   interval: 1h
   retryInterval: 1m
   timeout: 10m
   path: ./apps/tazlab
+  patches:
+    - target:
+        kind: (CustomResourceDefinition|Namespace|PersistentVolumeClaim)
+      patch: |
+        apiVersion: v1
+        kind: Any
+        metadata:
+          name: all
+          annotations:
+            kustomize.toolkit.fluxcd.io/prune: disabled
   prune: true
   wait: true
   sourceRef:

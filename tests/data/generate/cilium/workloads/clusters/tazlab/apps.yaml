@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -17,6 +18,7 @@ spec:
     kind: GitRepository
     name: flux-system
 ---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -32,6 +34,7 @@ spec:
     kind: GitRepository
     name: flux-system
 ---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -39,15 +42,21 @@ metadata:
   namespace: flux-system
 spec:
   dependsOn:
-    - name: infra-cilium
-    - name: infra-cilium-pool
     - name: infra-traefik
-    - name: infra-cert-manager
-    - name: infra-cert-manager-config
   interval: 1h
   retryInterval: 1m
   timeout: 10m
   path: ./apps/tazlab
+  patches:
+    - target:
+        kind: (CustomResourceDefinition|Namespace|PersistentVolumeClaim)
+      patch: |
+        apiVersion: v1
+        kind: Any
+        metadata:
+          name: all
+          annotations:
+            kustomize.toolkit.fluxcd.io/prune: disabled
   prune: true
   wait: true
   sourceRef:

@@ -21,6 +21,16 @@ spec:
   retryInterval: 1m
   timeout: 5m
   path: ./clusters/tazlab
+  patches:
+    - target:
+        kind: (CustomResourceDefinition|Namespace|PersistentVolumeClaim)
+      patch: |
+        apiVersion: v1
+        kind: Any
+        metadata:
+          name: all
+          annotations:
+            kustomize.toolkit.fluxcd.io/prune: disabled
   prune: true
   sourceRef:
     kind: GitRepository

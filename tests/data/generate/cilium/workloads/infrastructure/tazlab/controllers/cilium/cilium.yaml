@@ -15,20 +15,17 @@ data:
     esac
     helm install cilium oci://quay.io/cilium/charts/cilium --version 1.20.1 --namespace kube-system --values /chart/values.yaml
 ---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/source.toolkit.fluxcd.io/helmrepository_v1.json
 apiVersion: source.toolkit.fluxcd.io/v1
-kind: OCIRepository
+kind: HelmRepository
 metadata:
   name: cilium
   namespace: kube-system
 spec:
-  interval: 12h
-  url: oci://quay.io/cilium/charts/cilium
-  ref:
-    tag: "1.20.1"
-  layerSelector:
-    mediaType: application/vnd.cncf.helm.chart.content.v1.tar+gzip
-    operation: copy
+  type: oci
+  url: oci://quay.io/cilium/charts
 ---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/helm.toolkit.fluxcd.io/helmrelease_v2.json
 apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata:
@@ -39,9 +36,13 @@ metadata:
 spec:
   interval: 1h
   timeout: 15m
-  chartRef:
-    kind: OCIRepository
-    name: cilium
+  chart:
+    spec:
+      chart: cilium
+      version: "1.20.1"
+      sourceRef:
+        kind: HelmRepository
+        name: cilium
   install:
     crds: CreateReplace
     strategy:
@@ -74,6 +75,7 @@ spec:
           - FOWNER
           - SETGID
           - SETUID
+          - SYSLOG
         cleanCiliumState:
           - NET_ADMIN
           - SYS_ADMIN

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/flux/examination.h"
+
+#include "backends/engine/site.h"
+#include "model/base/text.h"
+#include "model/generate/flux/changereasons.h"
+#include "model/generate/flux/fluxitems.h"
+#include "model/generate/flux/generateflux.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+void examineUpdate(const Site &site,
+    const QMap<QString, QByteArray> &before,
+    const QString &commit,
+    ObservedGitOps &seen)
+{
+    const auto files = readCommitFiles(*site.workloads, commit);
+    if (!files) {
+        return;
+    }
+    seen.reasons = reasonsOfChanges(site.castle, before, *files);
+    const FluxExamination found = examineFlux(*files, clusterFolder(site.castle));
+    seen.forecasts = found.forecasts;
+    for (const FluxFinding &finding : found.findings) {
+        Diagnostic shown = finding.diagnostic;
+        shown.severity = std::max(shown.severity, Severity::Warning);
+        shown.subject = itemOfKustomization(shown.subject);
+        if (!finding.file.isEmpty()) {
+            shown.detail.prepend(
+                u"%1:%2: "_s.arg(finding.file, QString::number(shown.position.line)));
+        }
+        shown.position = {};
+        seen.findings.append(shown);
+    }
+    if (const QString file = fileThatPrunesClaims(site.castle, *files); !file.isEmpty()) {
+        seen.findings.append({Severity::Warning,
+            u"flux-prune"_s,
+            u"gitops.workloads"_s,
+            {},
+            Text::tr("Flux deletes the claims of your own apps, with their data, when their lines "
+                     "go from Git"),
+            Text::tr(
+                "Give the Kustomization apps in %1 the patches that “castello generate” writes.")
+                .arg(file),
+            {}});
+    }
+}
+
+} // namespace castello

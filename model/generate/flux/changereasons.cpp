@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/generate/flux/changereasons.h"
+
+#include "model/base/text.h"
+#include "model/generate/flux/generateflux.h"
+#include "model/generate/flux/renovate.h"
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QByteArrayView kClaims = "PersistentVolumeClaim";
+
+QString appsFile(const Castle &castle)
+{
+    return clusterFolder(castle) + u"/apps.yaml"_s;
+}
+
+/// Whether a file that is in both has the text only in the second.
+bool gains(const QMap<QString, QByteArray> &first,
+    const QMap<QString, QByteArray> &second,
+    QByteArrayView text)
+{
+    return std::ranges::any_of(second.asKeyValueRange(), [&](const auto &file) {
+        return first.contains(file.first) && file.second.contains(text)
+            && !first.value(file.first).contains(text);
+    });
+}
+
+} // namespace
+
+QString fileThatPrunesClaims(const Castle &castle, const QMap<QString, QByteArray> &files)
+{
+    const QByteArray text = files.value(appsFile(castle));
+    return text.contains("name: apps\n") && text.contains("prune: true") && !text.contains(kClaims)
+        ? appsFile(castle)
+        : QString();
+}
+
+QStringList reasonsOfChanges(const Castle &castle,
+    const QMap<QString, QByteArray> &before,
+    const QMap<QString, QByteArray> &after)
+{
+    const auto comes = [&](QByteArrayView text) { return gains(before, after, text); };
+    const auto goes = [&](QByteArrayView text) { return gains(after, before, text); };
+    QStringList reasons;
+    const auto tell = [&reasons](bool isSo, const QString &reason) {
+        if (isSo) {
+            reasons.append(reason);
+        }
+    };
+    tell(comes("yaml-language-server"),
+        Text::tr("manifests get comments that lead editors to their schemas"));
+    tell(goes("*.md"),
+        Text::tr(".sourceignore no longer hides Markdown files from a configMapGenerator"));
+    tell(before.contains(appsFile(castle)) && !before.contains(kRenovateFile)
+            && after.contains(kRenovateFile),
+        Text::tr("%1 is for Renovate, should you let it in; versions that it raises are taken "
+                 "over into the castle")
+            .arg(kRenovateFile));
+    tell(comes("# Components:"),
+        Text::tr("gotk-components.yaml names its controllers, so that Renovate keeps them all"));
+    tell(!fileThatPrunesClaims(castle, before).isEmpty()
+            && after.value(appsFile(castle)).contains(kClaims),
+        Text::tr("your own apps wait for storage and ingress only, and Flux no longer prunes their "
+                 "claims, namespaces and definitions: delete those with kubectl"));
+    tell(goes("interval: 24h"),
+        Text::tr("chart indexes are read every hour, so that new versions are found"));
+    tell(goes("jobEnabled: false"), Text::tr("Longhorn checks an upgrade before it begins"));
+    tell(comes("storageReservedPercentageForDefaultDisk"),
+        Text::tr("Longhorn reserves 10 % of new disks instead of 30 %, and fills disks to 90 %"));
+    tell(comes("waitStrategy"),
+        Text::tr("releases are ready only once their LoadBalancer addresses are assigned"));
+    tell(goes("permanent: true"),
+        Text::tr("Traefik is rolled out anew: it redirects to HTTPS only with cert-manager, and "
+                 "permanently only with production certificates"));
+    tell(comes("dns01RecursiveNameservers"),
+        Text::tr("cert-manager is rolled out anew: it checks DNS challenges at public resolvers, "
+                 "not at your router"));
+    tell(comes("- SYSLOG"),
+        Text::tr(
+            "Cilium's agents are rolled out once: they get SYSLOG, also in the control planes' "
+            "configs, and a source that spares new clusters such a restart"));
+    return reasons;
+}
+
+} // namespace castello

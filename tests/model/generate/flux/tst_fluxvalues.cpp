@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// What the castle's releases are told. What the real charts make of it: tests/conformance/realflux.
+#include "model/generate/flux/fluxmanifest.h"
+#include "model/generate/flux/fluxparts.h"
+#include "model/generate/flux/renovate.h"
+#include "model/versions/locks.h"
+#include "model/yaml/yamlpath.h"
+#include "tests/support/castlebuilder.h"
+#include "tests/support/shared.h"
+
+#include <QFile>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// What stands at a path of the spec; `-` = nothing.
+QString specOf(const Castle &castle, QStringView kind, QStringView name, const QString &path)
+{
+    const QList<FluxPart> parts = fluxParts(castle).value();
+    for (const FluxPart &part : parts) {
+        for (const YamlValue &object : part.objects) {
+            if (object.find(u"kind")->text() == kind
+                && object.find(u"metadata", u"name")->text() == name) {
+                const YamlValue *value = findYamlValue(*object.find(u"spec"), path.split(u'.'));
+                return value ? value->text() : u"-"_s;
+            }
+        }
+    }
+    return u"no such object"_s;
+}
+
+} // namespace
+
+class TestFluxValues : public QObject
+{
+    Q_OBJECT
+    Castle m_castle;
+
+    [[nodiscard]] QString release(QStringView name, const QString &path) const
+    {
+        return specOf(m_castle, u"HelmRelease", name, path);
+    }
+
+private Q_SLOTS:
+    void init() { m_castle = test::CastleBuilder().allComponents().extras().castle(); }
+
+    void redirectsOnlyToACertificate()
+    {
+        const QString path = u"values.ports.web.http.redirections.entryPoint.permanent"_s;
+        QCOMPARE(release(u"traefik", path), u"false");
+        m_castle.components.certManager->issuer = AcmeIssuer::Production;
+        QCOMPARE(release(u"traefik", path), u"true");
+        m_castle.components.certManager.reset();
+        QCOMPARE(release(u"traefik", u"values.ports"_s), u"-");
+    }
+
+    void waitsForAddressesInWordsThatFluxKnows()
+    {
+        QCOMPARE(release(u"traefik", u"waitStrategy.name"_s), u"legacy");
+        QCOMPARE(release(u"notes", u"waitStrategy.name"_s), u"legacy");
+        m_castle.versions.flux = u"v2.7.5"_s;
+        QCOMPARE(release(u"traefik", u"waitStrategy"_s), u"-");
+    }
+
+    void checksDnsChallengesOutsideTheHouse()
+    {
+        const QString path = u"values.dns01RecursiveNameserversOnly"_s;
+        QCOMPARE(release(u"cert-manager", path), u"-");
+        m_castle.components.certManager->challenge = AcmeChallenge::Cloudflare;
+        QCOMPARE(release(u"cert-manager", path), u"true");
+    }
+
+    void longhornChecksUpgradesAndDeletesNoPods()
+    {
+        QCOMPARE(release(u"longhorn", u"values.preUpgradeChecker"_s), u"-");
+        QCOMPARE(release(u"longhorn", u"values.defaultSettings.nodeDownPodDeletionPolicy"_s), u"-");
+        QCOMPARE(release(u"longhorn",
+                     u"values.defaultSettings.storageReservedPercentageForDefaultDisk"_s),
+            u"10");
+        m_castle.groups[1].dataDisks.clear(); // then it shares the system disk
+        QCOMPARE(
+            release(u"longhorn", u"values.defaultSettings.storageMinimalAvailablePercentage"_s),
+            u"-");
+    }
+
+    /// Those of the first release, whatever new castles get by now.
+    void castlesWithoutALockKeepTheirVersions()
+    {
+        QCOMPARE(versionOf(m_castle, Product::MetalLb), u"0.16.1");
+        QCOMPARE(versionOf(m_castle, Product::Traefik), u"41.3.0");
+        QCOMPARE(versionOf(m_castle, Product::CertManager), u"v1.21.1");
+        QCOMPARE(versionOf(m_castle, Product::MetricsServer), u"3.13.1");
+        QCOMPARE(versionOf(m_castle, Product::Monitoring), u"88.5.3");
+        QCOMPARE(versionOf(m_castle, Product::GatewayApi), u"v1.5.1");
+        m_castle.versions.traefik = u"42.0.0"_s;
+        QCOMPARE(specOf(m_castle, u"OCIRepository", u"traefik", u"ref.tag"_s), u"42.0.0");
+    }
+
+    void findsAChartHoweverItIsWritten()
+    {
+        HelmChart &chart = m_castle.charts[u"agenda"_s];
+        chart.chart = u"agenda"_s;
+        const QString whole = chart.repository;
+        for (const QString &written : {whole, whole + u'/', whole.section(u'/', 0, -2)}) {
+            chart.repository = written;
+            QCOMPARE(specOf(m_castle, u"OCIRepository", u"agenda", u"url"_s), whole);
+        }
+    }
+
+    void tellsRenovateAllControllers()
+    {
+        CASTELLO_NEED_SHARED(path, "gitops/flux-install/install-v2.9.4.yaml");
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray manifest = fluxManifestFile(u"v2.9.4"_s, file.readAll()).value();
+        const QByteArray line = manifest.split('\n').at(2);
+        QVERIFY(line.startsWith("# Components: ") && line.contains("image-automation-controller"));
+        QCOMPARE(line.split(',').size(), 7);
+        QCOMPARE(withControllersNamed(manifest), manifest);
+    }
+
+    void leavesRenovateToThoseWhoHaveIt()
+    {
+        QVERIFY(QJsonDocument::fromJson(renovateConfiguration()).isObject());
+        QVERIFY(!hasOtherRenovateFile({kRenovateFile, u"apps/renovate.json"_s}));
+        QVERIFY(hasOtherRenovateFile({u".renovaterc.json5"_s}));
+        QVERIFY(hasOtherRenovateFile({u".github/renovate.json5"_s}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestFluxValues)
+#include "tst_fluxvalues.moc"
