@@ -17,6 +17,13 @@ set_tests_properties(tst_realsops PROPERTIES LABELS conformance)
 
 castello_add_test(realflux/tst_realflux LINK castello_engine)
 set_tests_properties(tst_realflux PROPERTIES LABELS conformance)
+add_executable(castello-fluxstatus realflux/castello-fluxstatus.cpp)
+target_link_libraries(castello-fluxstatus PRIVATE castello_settings castello_engine)
+foreach(name tst_realcharts tst_realremoval)
+    add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/realflux/${name}.py)
+    set_tests_properties(${name} PROPERTIES LABELS conformance TIMEOUT 3600 SKIP_REGULAR_EXPRESSION "OK \\(skipped=" ENVIRONMENT
+        "CASTELLO_SOURCE_DIR=${CMAKE_SOURCE_DIR};CASTELLO_BINARY_DIR=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/acceptance")
+endforeach()
 
 castello_add_test(talos/tst_realtalos LINK castello_secrets castello_test_schema)
 set_tests_properties(tst_realtalos PROPERTIES LABELS conformance TIMEOUT 3600)

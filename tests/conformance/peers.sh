@@ -6,9 +6,10 @@
 
 # Outside of the reference system, which has no micromamba. Debian's age knows no post-quantum keys.
 fetch_from_conda_forge() {
-    [ -x "$cache_dir/peers/bin/talosctl" ] ||
-        micromamba create -y -q -p "$cache_dir/peers" -c conda-forge talosctl=1.12.6 'age>=1.3' go-sops >&2 ||
-        say "talosctl and age 1.3 come by micromamba, or put them into $cache_dir/bin; without them their tests are skipped"
+    [ -x "$cache_dir/peers/bin/kube-scheduler" ] ||
+        micromamba create -y -q -p "$cache_dir/peers" -c conda-forge talosctl=1.12.6 'age>=1.3' go-sops \
+            kubernetes-server=1.34.3 etcd kubernetes-helm=4.2.0 >&2 ||
+        say "talosctl, age 1.3, Kubernetes' servers, etcd and Helm 4 come by micromamba, or put them into $cache_dir/bin; without them their tests are skipped"
 }
 
 # Builds a Go program below tests/conformance: NAME FOLDER PACKAGE.
@@ -51,10 +52,14 @@ conformance_here() {
         ctest --preset dev --parallel "$jobs" -R '^tst_(realtalos|talosctl|keytypes)$' "${@:2}"
         return
     fi
-    build_real etcd realflux/etcd go.etcd.io/etcd/server/v3
-    build_real kube-apiserver realflux/apiserver .
-    build_real source-controller realflux/controllers github.com/fluxcd/source-controller
-    build_real kustomize-controller realflux/controllers github.com/fluxcd/kustomize-controller
+    local controller
+    for controller in {source,kustomize,helm,notification,image-reflector,image-automation}-controller; do
+        build_real "$controller" realflux/controllers "github.com/fluxcd/$controller"
+    done
+    if [ "${1:-}" = flux ]; then
+        ctest --preset dev -R '^tst_real(flux|charts|removal)$' --verbose "${@:2}"
+        return
+    fi
     # The whole kit of vectors for age; ../shared has most of them.
     CASTELLO_AGE_TESTKIT=$(cd /tmp && go mod download -json "c2sp.org/CCTV/age@$age_kit_version" | sed -n 's/^\t"Dir": "\(.*\)".*/\1/p') ||
         say "the vectors for age could not be fetched"
