@@ -10037,11 +10037,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Gateway API</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>HTTPRoutes beside Ingresses, served by Traefik.</source>
+        <source>Gateway API: HTTPRoutes beside Ingresses, served by Traefik.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>

@@ -10054,12 +10054,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Qualsiasi chart Helm, con i suoi valori.</translation>
     </message>
     <message>
-        <source>Gateway API</source>
-        <translation>Gateway API</translation>
-    </message>
-    <message>
-        <source>HTTPRoutes beside Ingresses, served by Traefik.</source>
-        <translation>HTTPRoute accanto agli Ingress, servite da Traefik.</translation>
+        <source>Gateway API: HTTPRoutes beside Ingresses, served by Traefik.</source>
+        <translation>Gateway API: HTTPRoute accanto agli Ingress, servite da Traefik.</translation>
     </message>
     <message>
         <source>Metrics</source>

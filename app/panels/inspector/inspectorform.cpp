@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/inspectorform.h"
 
+#include "app/widgets/itemmarks.h"
 #include "model/base/text.h"
 #include "model/edit/rename.h"
 #include "model/providers/providerkind.h"
@@ -9,7 +10,6 @@
 #include "model/yaml/yamlpath.h"
 
 #include <algorithm>
-#include "app/widgets/itemmarks.h"
 
 namespace castello {
 

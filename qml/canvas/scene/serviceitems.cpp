@@ -207,11 +207,6 @@ QList<Workload> workloadsOf(const Castle &castle, const Scene &scene)
             wayTo(app.host)});
         all.last().item.kindName = Text::tr("Application");
     }
-    for (const auto &[name, chart] : castle.charts.asKeyValueRange()) {
-        all.append(
-            {service(chartPath(name), ItemKind::Chart, u"chart"_s, name, {chart.version}), flux});
-        all.last().item.kindName = Text::tr("Chart");
-    }
     const Components &has = castle.components;
     if (has.monitoring) {
         all.append({service(u"components.monitoring"_s,
@@ -220,6 +215,11 @@ QList<Workload> workloadsOf(const Castle &castle, const Scene &scene)
                         Text::tr("Monitoring"),
                         {reach(has.monitoring->host)}),
             has.monitoring->host.isEmpty() ? flux : wayTo(has.monitoring->host)});
+    }
+    for (const auto &[name, chart] : castle.charts.asKeyValueRange()) {
+        all.append(
+            {service(chartPath(name), ItemKind::Chart, u"chart"_s, name, {chart.version}), flux});
+        all.last().item.kindName = Text::tr("Chart");
     }
     if (has.metricsServer) {
         all.append({service(u"components.metricsServer"_s,

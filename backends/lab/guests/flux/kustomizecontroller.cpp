@@ -205,7 +205,8 @@ Condition KustomizeController::reconcile(ObjectStore &objects,
         run.isApplied = true;
     }
     if (!run.isApplied) { // the last try failed, and the next is to come
-        const QJsonValue old = kustomization["status"_L1]["conditions"_L1].toArray().last(); // Ready
+        const QJsonValue old
+            = kustomization["status"_L1]["conditions"_L1].toArray().last(); // Ready
         return {u"Ready"_s, u"False"_s, old["reason"_L1].toString(), old["message"_L1].toString()};
     }
     const QString sick = spec["wait"_L1].toBool() ? ailing(objects, run.applied) : QString();

@@ -256,7 +256,8 @@ void TestProxmoxTraffic::asksLittleBeforeFiftyMachines()
     }
     const auto provider = open(castle)->providers.first();
     m_requests.clear();
-    QVERIFY(runInVirtualTime(m_bench->scheduler, provider->preflight(machinesOf(castle), {})).value());
+    QVERIFY(
+        runInVirtualTime(m_bench->scheduler, provider->preflight(machinesOf(castle), {})).value());
     QVERIFY2(m_requests.size() <= 25, qPrintable(QString::number(m_requests.size())));
     QCOMPARE(count("/cluster/options"), 1);
 }
