@@ -44,27 +44,23 @@ const Step *Plan::findStep(const StepId &id) const
 
 Result<void> checkPlan(const Plan &plan)
 {
-    QSet<StepId> all;
-    for (const Step &step : plan.steps) {
-        if (step.id.isEmpty() || all.contains(step.id)) {
-            return mistake(u"step “%1” is there twice"_s.arg(step.id));
-        }
-        all.insert(step.id);
-    }
     // An order in which every predecessor comes first exists only without cycles.
     QSet<StepId> seen;
+    seen.reserve(plan.steps.size());
     for (const Step &step : plan.steps) {
         for (const StepId &before : step.after) {
-            if (!all.contains(before)) {
-                return mistake(
-                    u"step “%1” waits for “%2”, which is not there"_s.arg(step.id, before));
+            if (seen.contains(before)) {
+                continue;
             }
-            if (!seen.contains(before)) {
-                return mistake(
-                    u"step “%1” comes before “%2”, which it waits for"_s.arg(step.id, before));
-            }
+            return mistake(plan.findStep(before) == nullptr
+                    ? u"step “%1” waits for “%2”, which is not there"_s.arg(step.id, before)
+                    : u"step “%1” comes before “%2”, which it waits for"_s.arg(step.id, before));
         }
+        const qsizetype others = seen.size();
         seen.insert(step.id);
+        if (step.id.isEmpty() || seen.size() == others) {
+            return mistake(u"step “%1” is there twice"_s.arg(step.id));
+        }
     }
     return {};
 }

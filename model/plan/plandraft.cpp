@@ -91,28 +91,25 @@ void PlanDraft::addOrder(const StepId &before, const StepId &after)
 
 void PlanDraft::sortSteps()
 {
-    QList<Step> sorted;
-    QSet<StepId> placed;
     QList<Step> waiting = std::exchange(plan.steps, {});
+    plan.steps.reserve(waiting.size());
+    m_stepPlaces.clear();
+    m_stepPlaces.reserve(waiting.size());
     for (bool moved = true; moved && !waiting.isEmpty();) {
-        moved = false;
         QList<Step> later;
         for (Step &step : waiting) {
             if (std::ranges::all_of(
-                    step.after, [&placed](const StepId &id) { return placed.contains(id); })) {
-                placed.insert(step.id);
-                sorted.append(std::move(step));
-                moved = true;
+                    std::as_const(step.after), [this](const StepId &id) { return has(id); })) {
+                m_stepPlaces.insert(step.id, plan.steps.size());
+                plan.steps.append(std::move(step));
             } else {
                 later.append(std::move(step));
             }
         }
+        moved = later.size() < waiting.size();
         waiting = std::move(later);
     }
-    plan.steps = sorted + waiting; // what is left is a cycle; checkPlan will say so
-    for (qsizetype place = 0; place < plan.steps.size(); ++place) {
-        m_stepPlaces.insert(plan.steps.at(place).id, place);
-    }
+    plan.steps += waiting; // what is left is a cycle; checkPlan will say so
 }
 
 StepId stepId(StepKind kind, const QString &subject)

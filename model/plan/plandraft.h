@@ -14,6 +14,11 @@
 
 namespace castello {
 
+inline size_t qHash(const MachineId &machine, size_t seed = 0)
+{
+    return qHash(machine.uuid, seed);
+}
+
 struct PlanDraft
 {
     Castle castle;
@@ -21,7 +26,7 @@ struct PlanDraft
     QList<Machine> wanted;
     ObservedWorld world;
     Ownership ownership;
-    QMap<MachineId, VmRef> places; ///< of the wanted machines; no id where the provider chooses it
+    QHash<MachineId, VmRef> places; ///< of the wanted machines; no id where the provider chooses it
     /// Wanted machines that are there and cannot become what the castle says: they are destroyed
     /// and made again, one by one (changesteps.h).
     QSet<QUuid> remade;

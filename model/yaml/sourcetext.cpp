@@ -52,6 +52,10 @@ SourceText::SourceText(QByteArrayView bytes)
 std::optional<SourceText::Flaw> SourceText::findFlaw() const
 {
     for (qsizetype i = 0; i < m_bytes.size();) {
+        if (const char byte = m_bytes[i]; byte >= ' ' && byte <= '~') {
+            ++i;
+            continue;
+        }
         const qsizetype length = characterLength(m_bytes[i]);
         const QByteArrayView character = from(i).first(std::min(length, m_bytes.size() - i));
         if (!character.isValidUtf8()) {

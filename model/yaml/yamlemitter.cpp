@@ -42,7 +42,7 @@ private:
     /// Go's habit: the next multiple of the indentation, also below a dash.
     int nextColumn(int column) const { return (column / m_style.indent + 1) * m_style.indent; }
 
-    void writeIndent(int column) { m_out.append(QString(column, u' ')); }
+    void writeIndent(int column) { m_out.resize(m_out.size() + column, u' '); }
 
     /// Writes a collection whose first line is already indented to its column.
     void writeCollection(const YamlValue &value, int column)

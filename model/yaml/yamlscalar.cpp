@@ -28,8 +28,9 @@ bool isReservedWord(QStringView text)
         ".inf"_L1,
         "="_L1,
         "<<"_L1};
-    return std::ranges::any_of(
-        kWords, [text](auto word) { return text.compare(word, Qt::CaseInsensitive) == 0; });
+    return text.size() <= "false"_L1.size() && std::ranges::any_of(kWords, [text](auto word) {
+        return text.compare(word, Qt::CaseInsensitive) == 0;
+    });
 }
 
 /// Decimal, octal, hexadecimal, binary, with `_` or `,` between digits, with exponent, base 60,

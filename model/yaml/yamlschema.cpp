@@ -70,6 +70,9 @@ Kind kindOfPlainScalar(QStringView text)
     if (isOneOf(text, kBooleans)) {
         return Kind::Boolean;
     }
+    if (!QStringView(u"0123456789+-.").contains(text.front())) {
+        return Kind::String; // most are, and the expressions cost more than reading does
+    }
     if (integer.matchView(text).hasMatch()) {
         return Kind::Integer;
     }
