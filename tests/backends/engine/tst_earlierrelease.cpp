@@ -68,28 +68,55 @@ void TestEarlierRelease::initTestCase()
 
 void TestEarlierRelease::fluxGetsAlmostTheSame()
 {
+    const QStringList keepsData {u"+patches:"_s,
+        u"+- target:"_s,
+        u"+kind: (CustomResourceDefinition|Namespace|PersistentVolumeClaim)"_s,
+        u"+patch: |"_s,
+        u"+apiVersion: v1"_s,
+        u"+kind: Any"_s,
+        u"+metadata:"_s,
+        u"+name: all"_s,
+        u"+annotations:"_s,
+        u"+kustomize.toolkit.fluxcd.io/prune: disabled"_s};
     const QMap<QString, QStringList> expected {
+        {u".sourceignore"_s, {u"-*.md"_s}},
+        {u"clusters/tazlab/apps.yaml"_s, keepsData},
+        {u"clusters/tazlab/flux-system/gotk-sync.yaml"_s, keepsData},
+        {u"clusters/tazlab/flux-system/kustomization.yaml"_s, {u"+- gotk-components.yaml"_s}},
         {u"clusters/tazlab/infrastructure.yaml"_s, {u"-prune: true"_s, u"+prune: false"_s}},
         {u"infrastructure/tazlab/controllers/longhorn/longhorn.yaml"_s,
-            {u"-deletingConfirmationFlag: true"_s,
+            {u"-interval: 24h"_s,
+                u"-preUpgradeChecker:"_s,
+                u"-jobEnabled: false"_s,
+                u"-deletingConfirmationFlag: true"_s,
                 u"+annotations:"_s,
                 u"+kustomize.toolkit.fluxcd.io/prune: disabled"_s,
+                u"+interval: 1h"_s,
                 u"+createDefaultDiskLabeledNodes: true"_s,
-                u"+deletingConfirmationFlag: false"_s}},
+                u"+deletingConfirmationFlag: false"_s,
+                u"+storageReservedPercentageForDefaultDisk: 10"_s,
+                u"+storageMinimalAvailablePercentage: 10"_s}},
     };
     const auto files = generateFlux(m_castle);
     QVERIFY(files);
     const QDir before(m_folder.filePath(u"generated/workloads"_s));
     QMap<QString, QStringList> changed;
     QStringList paths;
+    QStringList added;
     for (const GeneratedFile &file : *files) {
         paths.append(file.path);
-        QVERIFY2(before.exists(file.path), qPrintable(file.path));
-        const QStringList lines = changedLines(contentOf(before.filePath(file.path)), file.content);
+        if (!before.exists(file.path)) {
+            added.append(file.path);
+            continue;
+        }
+        QStringList lines = changedLines(contentOf(before.filePath(file.path)), file.content);
+        lines.removeIf(
+            [](const QString &line) { return line.startsWith("+# yaml-language-server:"_L1); });
         if (!lines.isEmpty()) {
             changed.insert(file.path, lines);
         }
     }
+    QCOMPARE(added, QStringList {u".renovaterc.json"_s});
     QCOMPARE(changed, expected);
     QDirIterator old(before.path(), QDir::Files, QDirIterator::Subdirectories);
     while (old.hasNext()) {
