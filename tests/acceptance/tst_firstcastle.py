@@ -112,14 +112,14 @@ class FirstCastle(SampleCase):
         self.assertEqual(list(self.boots()), [421])
 
     def test_a_rebirth_keeps_the_authority_of_old_kubeconfigs(self):
-        def authority():
-            return re.search(r"certificate-authority-data: \S+", self.ok(self.bench.run("kubeconfig", self.castle, *on_lab())).out)[0]
+        def authority_of_one_life():
+            self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))
+            kubeconfig = self.ok(self.bench.run("kubeconfig", self.castle, "--provider", "lab")).out
+            self.ok(self.bench.run("destroy", self.castle, "--yes", *on_lab()))
+            return re.search(r"certificate-authority-data: \S+", kubeconfig)[0]
 
-        before = authority()
-        self.ok(self.bench.run("set", self.castle, "groups.worker.count", "0"))
         self.ok(self.bench.run("set", self.castle, "gitops", "{}"))
-        self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))  # which talks to the cluster under that authority
-        self.assertEqual(authority(), before)
+        self.assertEqual(authority_of_one_life(), authority_of_one_life())
 
 
 if __name__ == "__main__":
