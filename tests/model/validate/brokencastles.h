@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/model/validate/brokenworkloads.h"
+
 #include <QList>
 #include <QString>
 
@@ -46,75 +48,11 @@ inline QList<BrokenCastle> brokenCastles()
         u"group-id-duplicate"_s,
         u"groups.worker.id = controlplane"_s,
         u"groups.worker"_s);
-    row("a remote as scp writes it",
-        u"git-remote"_s,
-        u"gitops.workloads.remote = 'git@github.com:tazlab/k8s.git'"_s,
-        u"gitops.workloads.remote"_s);
-    row("a remote with a token",
-        u"git-remote"_s,
-        u"gitops.workloads.remote = 'https://hunter2@git.lan/tazlab/k8s'"_s,
-        u"gitops.workloads.remote"_s);
-    row("a remote on disk",
-        u"git-remote"_s,
-        u"gitops.infrastructure.remote = /srv/git"_s,
-        u"gitops.infrastructure.remote"_s);
-    row("the example of a remote",
-        u"git-remote-example"_s,
-        u"gitops.infrastructure.remote = 'ssh://git@git.example.com/a/b'"_s,
-        u"gitops.infrastructure.remote"_s);
-    row("a folder outside the repository",
-        u"git-folder"_s,
-        u"gitops.workloads.path = clusters/../../home"_s,
-        u"gitops.workloads.path"_s);
-    row("a folder of the whole computer",
-        u"git-folder"_s,
-        u"gitops.workloads.path = /clusters/home"_s,
-        u"gitops.workloads.path"_s);
-    row("the repository itself as a folder",
-        u"git-folder"_s,
-        u"gitops.workloads.path = ./"_s,
-        u"gitops.workloads.path"_s);
-    row("the example of an e-mail address",
-        u"certificate-email"_s,
-        u"components.certManager = {email: you@example.com}"_s,
-        u"components.certManager.email"_s);
-    row("no e-mail address",
-        u"certificate-email"_s,
-        u"components.certManager = {email: me}"_s,
-        u"components.certManager.email"_s);
     const QString blog = u"components = {metallb: {pool: 192.168.1.240}, traefik: {}}\n"_s;
-    row("an application without a version",
-        u"app-image"_s,
-        u"apps = {blog: {image: ghcr.io/tazlab/blog}}"_s,
-        u"apps.blog.image"_s);
-    row("an application from no image",
-        u"app-image"_s,
-        u"apps = {blog: {image: '-v'}}"_s,
-        u"apps.blog.image"_s);
-    row("an application of an image that no runtime takes",
-        u"app-image"_s,
-        u"apps = {blog: {image: ghcr.io/TazLab/blog:1.4}}"_s,
-        u"apps.blog.image"_s);
-    row("an application of an image with an empty version",
-        u"app-image"_s,
-        u"apps = {blog: {image: 'blog:'}}"_s,
-        u"apps.blog.image"_s);
     row("an application at an address",
         u"app-host"_s,
         blog + u"apps = {blog: {image: 'blog:1', host: 192.168.1.240}}"_s,
         u"apps.blog.host"_s);
-    row("an application with a name that no Service has",
-        u"app-name"_s,
-        u"apps = {'2048': {image: 'blog:1'}}"_s,
-        u"apps.2048"_s);
-    row("an application in another's namespace",
-        u"app-name"_s,
-        u"apps = {kube-system: {image: 'blog:1'}}"_s,
-        u"apps.kube-system"_s);
-    row("an application with a name that no namespace has",
-        u"app-name"_s,
-        u"apps = {My_blog: {image: 'blog:1'}}"_s,
-        u"apps.My_blog"_s);
     row("a web address with https",
         u"app-host"_s,
         blog + u"apps = {blog: {image: 'blog:1', host: 'https://example.org'}}"_s,
@@ -124,10 +62,6 @@ inline QList<BrokenCastle> brokenCastles()
         blog
             + u"apps = {a: {image: 'a:1', host: example.org}, b: {image: 'b:1', host: example.org}}"_s,
         u"apps.b.host"_s);
-    row("a web address without an ingress",
-        u"app-host"_s,
-        u"apps = {blog: {image: 'blog:1', host: example.org}}"_s,
-        u"apps.blog.host"_s);
     const auto chart = [](const QString &name, const QString &more = {}) {
         return u"charts.%1 = {repository: 'https://charts.example.org', version: 1.0.0, %2}\n"_s
             .arg(name, more);
@@ -144,14 +78,6 @@ inline QList<BrokenCastle> brokenCastles()
         u"chart-name"_s,
         chart(u"a"_s) + chart(u"b"_s, u"namespace: a"_s),
         u"charts.b"_s);
-    row("a chart with a login",
-        u"chart-source"_s,
-        u"charts.a = {repository: 'https://u:p@example.org', version: 1.0.0}"_s,
-        u"charts.a.repository"_s);
-    row("a chart with a range",
-        u"version-form"_s,
-        u"charts.a = {repository: 'https://example.org', version: 1.x}"_s,
-        u"charts.a.version"_s);
     row("a chart after nothing",
         u"chart-order"_s,
         chart(u"a"_s, u"after: [traefik]"_s),
@@ -164,22 +90,6 @@ inline QList<BrokenCastle> brokenCastles()
         u"chart-secret"_s,
         chart(u"a"_s, u"values: {auth: {password: hunter2}}"_s),
         u"charts.a.values"_s);
-    row("alerts with another secret",
-        u"alerts-credentials"_s,
-        u"components.alerts = {provider: generic, credentials: age-operator}"_s,
-        u"components.alerts.credentials"_s);
-    row("monitoring without room",
-        u"monitoring-storage"_s,
-        u"components.monitoring = {storage: 100MiB}"_s,
-        u"components.monitoring.storage"_s);
-    row("Grafana's name without an ingress",
-        u"app-host"_s,
-        u"components.monitoring = {host: example.org}"_s,
-        u"components.monitoring.host"_s);
-    row("Gateway API without an ingress",
-        u"gateway"_s,
-        u"components.gatewayApi = {}"_s,
-        u"components.gatewayApi"_s);
     const QString certificates = blog + u"components.certManager = {email: anna@tazlab.net}\n"_s;
     row("a wildcard by HTTP",
         u"certificate-challenge"_s,
@@ -197,11 +107,6 @@ inline QList<BrokenCastle> brokenCastles()
         u"endpoint-outside"_s,
         u"networks.storage = {cidr: 10.9.0.0/24}\n"_s + vip + u" = 10.9.0.5"_s,
         vip);
-    row("applications without Flux",
-        u"flux-missing"_s,
-        u"gitops = {}\napps = {blog: {image: 'blog:1'}}"_s,
-        u"apps"_s);
-    row("components without Flux", u"components-without-flux"_s, u"gitops = {}"_s, u"components"_s);
     row("a recipient of another kind",
         u"age-recipient"_s,
         u"secrets.operators = [ssh-ed25519]"_s,
@@ -361,19 +266,6 @@ inline QList<BrokenCastle> brokenCastles()
         u"cluster.endpoint = {loadBalancer: 192.168.1.155}"_s,
         u"groups.worker.addresses.lan"_s);
     row("Cilium without a version", u"version-missing"_s, u"cluster.cni = cilium"_s, u"versions"_s);
-    row("an application that follows a branch with a slash",
-        u"app-follow"_s,
-        u"apps = {blog: {image: ghcr.io/a/blog, follow: feature/x}}"_s,
-        u"apps.blog.follow"_s);
-    row("an application that follows a branch, at a port of its own",
-        u"app-follow"_s,
-        u"apps = {blog: {image: ghcr.io/a/blog, follow: main, port: 3000}}"_s,
-        u"apps.blog.image"_s);
-    row("an application whose versions Flux cannot push",
-        u"app-follow"_s,
-        u"apps = {blog: {image: ghcr.io/a/blog, follow: main}}\n"
-        "gitops.workloads.remote = https://github.com/a/b"_s,
-        u"apps.blog.follow"_s);
     row("the address of one of three",
         u"endpoint-address"_s,
         u"cluster.endpoint = {address: 192.168.1.151}"_s,
@@ -386,14 +278,6 @@ inline QList<BrokenCastle> brokenCastles()
         u"address-duplicate"_s,
         u"components.metallb = {pool: 192.168.1.170-192.168.1.190}"_s,
         pool);
-    row("Traefik outside the pool",
-        u"traefik-address"_s,
-        u"components.metallb = {pool: 192.168.1.240-192.168.1.250}\ncomponents.traefik = {address: 192.168.1.239}"_s,
-        u"components.traefik.address"_s);
-    row("Traefik without a pool",
-        u"ingress-without-pool"_s,
-        u"components.traefik = {address: 192.168.1.239}"_s,
-        u"components.traefik"_s);
     row("no control plane",
         u"control-plane-missing"_s,
         u"groups.controlplane.count = 0"_s,
@@ -569,10 +453,6 @@ inline QList<BrokenCastle> brokenCastles()
         u"disk-encryption"_s,
         u"cluster.diskEncryption = nodeID\nversions.contract = v1.9"_s,
         u"cluster.diskEncryption"_s);
-    row("certificates by DNS without a token",
-        u"certificate-challenge"_s,
-        u"components.certManager = {email: me@tazlab.net, challenge: cloudflare}"_s,
-        u"components.certManager.dnsCredentials"_s);
     row("a Flux that refuses our releases",
         u"version-unusable"_s,
         u"versions.flux = v2.6.4"_s,
@@ -621,6 +501,7 @@ inline QList<BrokenCastle> brokenCastles()
         u"patch-longhorn-mount"_s,
         u"cluster.patches = [{machine: {kubelet: {extraMounts: [{source: /var/lib/longhorn}]}}}]"_s,
         u"cluster.patches.0"_s);
+    addBrokenWorkloads(row);
     return castles;
 }
 
