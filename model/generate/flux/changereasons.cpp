@@ -5,6 +5,8 @@
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/renovate.h"
+#include "model/yaml/yamlemitter.h"
+#include "model/yaml/yamlreader.h"
 
 #include <algorithm>
 
@@ -36,10 +38,18 @@ bool gains(const QMap<QString, QByteArray> &first,
 
 QString fileThatPrunesClaims(const Castle &castle, const QMap<QString, QByteArray> &files)
 {
-    const QByteArray text = files.value(appsFile(castle));
-    return text.contains("name: apps\n") && text.contains("prune: true") && !text.contains(kClaims)
-        ? appsFile(castle)
-        : QString();
+    const QString file = appsFile(castle);
+    const auto objects = readYamlDocuments(files.value(file), MergeKeys::Resolved);
+    for (const YamlValue &object : objects.value_or(QList<YamlValue>())) {
+        const YamlValue *name = object.find(u"metadata", u"name");
+        const YamlValue *prunes = object.find(u"spec", u"prune");
+        const YamlValue *patches = object.find(u"spec", u"patches");
+        if (name && name->text() == u"apps" && prunes && *prunes == YamlValue(true)
+            && !(patches && emitYaml(*patches).contains(kClaims))) {
+            return file;
+        }
+    }
+    return {};
 }
 
 QStringList reasonsOfChanges(const Castle &castle,

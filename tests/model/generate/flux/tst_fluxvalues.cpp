@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // What the castle's releases are told. What the real charts make of it: tests/conformance/realflux.
+#include "model/generate/flux/changereasons.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/fluxparts.h"
+#include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/renovate.h"
 #include "model/versions/locks.h"
 #include "model/yaml/yamlpath.h"
@@ -57,6 +59,21 @@ private Q_SLOTS:
         QCOMPARE(release(u"traefik", path), u"true");
         m_castle.components.certManager.reset();
         QCOMPARE(release(u"traefik", u"values.ports"_s), u"-");
+    }
+
+    void findsWhatPrunesClaimsHoweverItIsWritten()
+    {
+        const QString file = clusterFolder(m_castle) + u"/apps.yaml"_s;
+        const auto prunes = [&](const QByteArray &text) {
+            return fileThatPrunesClaims(m_castle, {{file, text}}) == file;
+        };
+        QVERIFY(prunes("metadata:\r\n  name: 'apps'\r\nspec:\r\n  prune: true\r\n"));
+        QVERIFY(prunes("# PersistentVolumeClaim\nmetadata: {name: apps}\nspec: {prune: true}\n"));
+        QVERIFY(
+            !prunes("metadata:\n  name: apps\nspec: {prune: false}\n---\nspec: {prune: true}\n"));
+        QVERIFY(
+            !prunes("metadata: {name: apps}\n"
+                    "spec: {prune: true, patches: [{target: {kind: PersistentVolumeClaim}}]}\n"));
     }
 
     void waitsForAddressesInWordsThatFluxKnows()
