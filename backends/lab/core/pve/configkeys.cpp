@@ -229,7 +229,7 @@ QString privilegeOf(const QString &key, const QString &value)
         {QRegularExpression(u"^ci(user|password|type|custom|upgrade)$|^sshkeys$"_s),
             u"VM.Config.Cloudinit"_s},
         {QRegularExpression(
-             u"^(acpi|arch|audio0|hostpci\\d+|kvm|machine|rng0|scsihw|serial\\d+|usb\\d+|vga|watchdog)$"_s),
+             u"^(acpi|arch|audio0|hostpci\\d+|hotplug|kvm|machine|rng0|scsihw|serial\\d+|smbios1|tablet|usb\\d+|vga|watchdog)$"_s),
             u"VM.Config.HWType"_s},
     };
     if ((value.contains(u"media=cdrom") || value.contains(u"cloudinit"))

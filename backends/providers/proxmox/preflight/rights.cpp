@@ -25,7 +25,7 @@ const QStringList kVmPrivileges {u"VM.Allocate"_s,
     u"VM.Config.HWType"_s,
     u"VM.Config.Memory"_s,
     u"VM.Config.Network"_s,
-    u"VM.Config.Options"_s, // name, tags, description, boot order, SMBIOS
+    u"VM.Config.Options"_s, // name, tags, description, boot order
     u"Pool.Audit"_s};
 
 const QString kFetchPrivilege = u"Sys.AccessNetwork"_s;
