@@ -30,11 +30,13 @@ target_sources(castello_app PRIVATE
     cli/savedplan.cpp
     cli/secretinput.cpp
     cli/showdoctor.cpp
+    cli/showimport.cpp
     cli/showplan.cpp
     cli/showstatus.cpp
     cli/terminal.cpp
     cli/writefiles.cpp
-    importfiles.cpp
+    import/importfiles.cpp
+    import/importjob.cpp
     startup.cpp
     tlsselftest.cpp
 )

@@ -1626,71 +1626,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::Import</name>
     <message>
-        <source>machines of one group have the same taints; it has those of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is called %1 now</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is one control plane&apos;s own address, and gone with it; the castle has %2 for all of them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>line %1 is no Terraform</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>to keep the cluster&apos;s identity, import them into the castle with castello secrets import</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no file tells the size of the network and its gateway; look at %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot be imported: line %2: %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>There is no machine in these files; name Talos machine configs, a talconfig.yaml, or Terraform files with proxmox_vm_qemu</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the image %1 may have extensions that a castle&apos;s image lacks</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>there is no context %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>has no counterpart in a castle; a patch may say it</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a VM has the disks that the castle says; set systemDisk and dataDisks there</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>files often hold secrets; those without may go into a patch</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a castle has one such network, the first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the castle brings no pod network; have Flux install yours</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Castello makes castles of v1.%1 to v1.%2; this one has %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos %1 does not run it; the castle has %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1710,10 +1650,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the extension %1 is not built into the image of a castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>a step of a JSON patch that is no merge: %1 %2</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1730,23 +1666,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>how many VMs these are is not known without Terraform</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>a secret in clear: make a new one in Proxmox, and keep it with castello secret set %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>is no VM of Telmate&apos;s provider, and is not read</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>is no address; castles have static ones</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no file tells a static one; the group has %1 now</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1758,39 +1682,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>further disks: name them in dataDisks of the group</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VMIDs of a group follow each other; new ones are taken</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle&apos;s endpoint is the virtual address; %1 stays in the certificates</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>may be a secret, and a castle is no place for one; look at it, and write a patch if it is none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>nothing in it was understood; a part of a machine config can be named in patches of the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1: a castle has one such network, the first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>kernel arguments are not built into the image of a castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>is said of several machines; say it of each</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“%1” is no address</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1806,11 +1698,485 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>cannot be worked out without Terraform; look at what the castle has instead</source>
+        <source>a castle has %1 to %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the VMs of a module are made by who calls it, and are not read</source>
+        <source>is no name of a host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n core</numerusform>
+            <numerusform>%n cores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>disks %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no file says it; names speak for it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no file says it, nor does a name; look at it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a DHCP server lent them, and they are static now; keep it from giving them to others</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was encrypted, and stands in the castle in clear</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the VMIDs of a group follow its addresses; a VM that is adopted keeps its own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no file tells it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machines of a network have the same</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>some machines have it, and all get it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no machine has this address; where a load balancer has it, set loadBalancer instead</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is one machine&apos;s own address, and gone with it; the castle has one for all control planes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s endpoint is the virtual address; this one stays in the certificates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no file tells its size</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no file tells a static one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the newest that has the settings where these files have them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the configs are most like it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machine config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the configs have documents of a later Talos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello makes castles of v1.%1 to v1.%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 does not run it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a new one, so no VM that lives is the castle&apos;s; see “castello adopt”, or where Castello made them, set the id from their notes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the image has %1, which a castle has for Longhorn; set the version that runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle says this in a way of its own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not built into the image of a castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was encrypted, and a castle is in clear</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a template; render it, and import what comes of it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is none of the files that are imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no part of the Terraform project that has the VMs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is Terraform as JSON; name the state</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no age key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only what stands in clear is read: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is encrypted, and no key at hand opens it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lies in a vault</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is an expression of a template; import what it renders to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no talenv.yaml that can be read gives %1 a value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 says otherwise, and goes first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no machine of the living cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has this address too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These are several clusters: %1. Name the files of one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files have more than %1 machines; import a part of them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 is nested deeper than %2 levels; take locals for its parts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 is no Terraform: %2 was expected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“=” or “{”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the “}” of this block</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the end of the line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a value is not of the type that is needed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no member or item “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1.%2 is known after an apply only; name the state</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the result is no number</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not declared</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello does not work out %1(); name the state</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1() does not take these arguments</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a closing quotation mark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a line “%1” below</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>n, r, t, u, &quot; or \ after the \</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the value is too large or too deep</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: a machine has more than %2 documents and patches; import fewer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has every value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be imported: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no machine in these files; name Talos machine configs, a talconfig.yaml or topf.yaml, or a Terraform project or state with VMs of Proxmox VE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machine could be read:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Passed by</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>for a second family set cluster.dualStack, and ipv6 of the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a castle encrypts disks by nodeID or a KMS, not by a TPM or a passphrase; see cluster.diskEncryption</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this extension is not built into the image of a castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>may have extensions that a castle&apos;s image lacks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>without them a deploy makes another cluster; bring them along with “castello secrets import”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a template whose line %1, {{ %2 }}, is not worked out; import what “topf render” writes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no role of Talos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is of another cluster, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>names none of its contexts; choose one with “talosctl config context”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>other files tell the machines; to ask the machines themselves, import --from-cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this config is of a role, and no file tells its machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>other files tell the config of its machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a patch of which no file says whose it is; it can be named in patches of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>by its name a layer of every machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>by its name a layer of the control planes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>by its name a layer of the workers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n variable(s)</source>
+        <translation>
+            <numerusform>%n variable</numerusform>
+            <numerusform>%n variables</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no program is run; for its machines import --from-cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is the address of none of the VMs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not among the files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer; name the state</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no file gives var.%1 a value; name the .tfvars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its sources are not among the files; name the folder that holds both, or the state</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no VM, and is not read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Terraform project is too much to work out; import what “tofu show -json” prints</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is one of several files of variables; name only the one that counts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a .tfvars has plain values only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be imported: line %2 is no JSON; write it anew with “tofu show -json”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is an encrypted state; import what “tofu show -json” prints</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a state without a VM of Proxmox VE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is larger than %1 MiB, which is the most that is imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The import was stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a link that is not followed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These are more than %1 files or %2 MiB; name the folder of one cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no file that can be read; name the files to import</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane answers; only those have the cluster&apos;s secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is sensitive, or not known without Terraform</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has a login in it, and a castle is no place for one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle would be larger than %1 MiB; import without the largest patches</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a castle&apos;s installer is of the Image Factory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is no address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a taint is encrypted or unresolved; write it into the group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing says which VM gets which of these configs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is sensitive, and a castle is in clear</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a further disk has no size; name it in dataDisks of the group</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1821,15 +2187,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Makes a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Import a cluster: choose all of its files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Talos, talhelper and Terraform (*.yaml *.yml *.tf *.tfvars talosconfig)</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1841,29 +2199,90 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Imported</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>The castle is drawn. %n thing(s) did not come along:</source>
-        <translation>
-            <numerusform>The castle is drawn. %n thing did not come along:</numerusform>
-            <numerusform>The castle is drawn. %n things did not come along:</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What did not come along</source>
+        <source>Makes a castle of a cluster&apos;s files: machine configs, a talosconfig, talhelper, topf, Terraform</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Close</source>
+        <source>Import a fol&amp;der…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Makes a castle of all that a cluster&apos;s folder holds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import a cluster: choose its folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos and Terraform (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asking the machines…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S&amp;top the import</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
-    <name>castello::ImportFiles</name>
+    <name>castello::ImportPage</name>
     <message>
-        <source>“%1” is no file that can be read; name the files to import</source>
+        <source>Import</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is how the castle comes of your cluster. Nothing is saved or deployed yet; look at what was assumed and left out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What was read, assumed and left out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Was</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Co&amp;py the table</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Ask the machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reads from the machines that the talosconfig leads to, and changes nothing there</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3404,6 +3823,10 @@ Drag it onto the canvas, or press Enter.</source>
     </message>
     <message>
         <source>too little room for metrics</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>two machines of one name</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8266,14 +8689,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>make a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>take over the secrets of a cluster that lives: a secrets.yaml of talosctl, or a control plane&apos;s config</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8513,17 +8928,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         </translation>
     </message>
     <message>
-        <source>Everything that was read is in it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%n thing(s) did not come along; they are listed above.</source>
-        <translation>
-            <numerusform>%n thing did not come along; it is listed above.</numerusform>
-            <numerusform>%n things did not come along; they are listed above.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8609,14 +9013,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
             <numerusform>%1 is off; it comes back in %n second.</numerusform>
             <numerusform>%1 is off; it comes back in %n seconds.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read; name a secrets.yaml of talosctl</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1. Delete %2, or keep it where nobody else reads it.</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>%1 has errors; nothing was done</source>
@@ -10176,6 +10572,93 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     <message>
         <source>%1 has the unused disk %2, which keeps its room until you remove it under Hardware, or the machine goes</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” cannot be a hostname</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another machine is called “%1”; give this one another hostname</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This line is Markdown&apos;s fence around code; remove it, and the one at the end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is a no-break space, as web pages have them; YAML wants a plain one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1 of the SOPS file is not YAML</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is no talosconfig whose current context has ca, crt and key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the talosconfig names no machine; add one with “talosctl config endpoint”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only the role os:admin may read a machine&apos;s config; take a talosconfig that has it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has no address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>does not answer, and what it would tell is missing: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The import was stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>discovery is off, so only those are known that the talosconfig names; add the others with “talosctl config node”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ask the machines that this talosconfig leads to; nothing is changed there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make a castle of a living cluster, or of its files or folder: machine configs, talhelper, topf, Terraform</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take over the secrets of a cluster that lives: of its machines, a secrets.yaml, a control plane&apos;s config or a Terraform state, also encrypted by SOPS; - is standard input</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>name the files or the folder of a cluster, or a talosconfig with --from-cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before a deploy, look at what was assumed and left out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>name either the file with the secrets, or a talosconfig with --from-cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They are in clear in %1: keep it where nobody else reads it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more, which --json names</source>
+        <translation>
+            <numerusform>%n more, which --json names</numerusform>
+            <numerusform>%n more, which --json names</numerusform>
+        </translation>
     </message>
 </context>
 <context>

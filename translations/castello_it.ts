@@ -1630,72 +1630,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::Import</name>
     <message>
-        <source>machines of one group have the same taints; it has those of %1</source>
-        <translation>le macchine di un gruppo hanno gli stessi taint; ha quelli di %1</translation>
-    </message>
-    <message>
-        <source>is called %1 now</source>
-        <translation>ora si chiama %1</translation>
-    </message>
-    <message>
-        <source>%1 is one control plane&apos;s own address, and gone with it; the castle has %2 for all of them</source>
-        <translation>%1 è l’indirizzo di un solo control plane, e sparisce con lui; il castello ha %2 per tutti</translation>
-    </message>
-    <message>
-        <source>line %1 is no Terraform</source>
-        <translation>la riga %1 non è Terraform</translation>
-    </message>
-    <message>
-        <source>to keep the cluster&apos;s identity, import them into the castle with castello secrets import</source>
-        <translation>per conservare l’identità del cluster, importali nel castello con castello secrets import</translation>
-    </message>
-    <message>
-        <source>no file tells the size of the network and its gateway; look at %1</source>
-        <translation>nessun file dice quanto è grande la rete e qual è il gateway; controlla %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be imported: line %2: %3</source>
-        <translation>%1 non può essere importato: riga %2: %3</translation>
-    </message>
-    <message>
-        <source>There is no machine in these files; name Talos machine configs, a talconfig.yaml, or Terraform files with proxmox_vm_qemu</source>
-        <translation>In questi file non ci sono macchine; indica configurazioni Talos, un talconfig.yaml oppure file Terraform con proxmox_vm_qemu</translation>
-    </message>
-    <message>
-        <source>the image %1 may have extensions that a castle&apos;s image lacks</source>
-        <translation>l’immagine %1 può avere estensioni che mancano in quella di un castello</translation>
-    </message>
-    <message>
-        <source>there is no context %1</source>
-        <translation>non c’è il contesto %1</translation>
-    </message>
-    <message>
         <source>has no counterpart in a castle; a patch may say it</source>
         <translation>non ha un corrispondente in un castello; può dirlo una modifica</translation>
     </message>
     <message>
-        <source>a VM has the disks that the castle says; set systemDisk and dataDisks there</source>
-        <translation>una VM ha i dischi che dice il castello; imposta lì systemDisk e dataDisks</translation>
-    </message>
-    <message>
-        <source>files often hold secrets; those without may go into a patch</source>
-        <translation>i file contengono spesso segreti; quelli che non ne hanno possono andare in una modifica</translation>
-    </message>
-    <message>
-        <source>a castle has one such network, the first</source>
-        <translation>un castello ha una sola rete di questo tipo, la prima</translation>
-    </message>
-    <message>
         <source>the castle brings no pod network; have Flux install yours</source>
         <translation>il castello non porta una rete per i pod; fai installare la tua da Flux</translation>
-    </message>
-    <message>
-        <source>Castello makes castles of v1.%1 to v1.%2; this one has %3</source>
-        <translation>Castello crea castelli da v1.%1 a v1.%2; questo ha %3</translation>
-    </message>
-    <message>
-        <source>Talos %1 does not run it; the castle has %2</source>
-        <translation>Talos %1 non lo esegue; il castello ha %2</translation>
     </message>
     <message>
         <source>a castle has further networks of its own; add one, and addresses in it to the group</source>
@@ -1714,10 +1654,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>l’API di un castello ha la porta 6443</translation>
     </message>
     <message>
-        <source>the extension %1 is not built into the image of a castle</source>
-        <translation>l’estensione %1 non è inclusa nell’immagine di un castello</translation>
-    </message>
-    <message>
         <source>a step of a JSON patch that is no merge: %1 %2</source>
         <translation>un passo di una JSON patch che non è un’unione: %1 %2</translation>
     </message>
@@ -1734,24 +1670,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>non ha un corrispondente in un castello</translation>
     </message>
     <message>
-        <source>how many VMs these are is not known without Terraform</source>
-        <translation>senza Terraform non si sa quante VM siano</translation>
-    </message>
-    <message>
         <source>a secret in clear: make a new one in Proxmox, and keep it with castello secret set %1</source>
         <translation>un segreto in chiaro: creane uno nuovo in Proxmox e conservalo con castello secret set %1</translation>
     </message>
     <message>
-        <source>is no VM of Telmate&apos;s provider, and is not read</source>
-        <translation>non è una VM del provider di Telmate, e non viene letta</translation>
-    </message>
-    <message>
         <source>is no address; castles have static ones</source>
         <translation>non è un indirizzo; i castelli li hanno statici</translation>
-    </message>
-    <message>
-        <source>no file tells a static one; the group has %1 now</source>
-        <translation>nessun file ne dice uno statico; ora il gruppo ha %1</translation>
     </message>
     <message>
         <source>belongs to the old hardware; the castle says disks and networks</source>
@@ -1762,40 +1686,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>non è parte di una configurazione di macchina</translation>
     </message>
     <message>
-        <source>further disks: name them in dataDisks of the group</source>
-        <translation>altri dischi: indicali in dataDisks del gruppo</translation>
-    </message>
-    <message>
-        <source>VMIDs of a group follow each other; new ones are taken</source>
-        <translation>i VMID di un gruppo sono consecutivi; se ne prendono di nuovi</translation>
-    </message>
-    <message>
-        <source>the castle&apos;s endpoint is the virtual address; %1 stays in the certificates</source>
-        <translation>l’accesso al castello è l’indirizzo virtuale; %1 resta nei certificati</translation>
-    </message>
-    <message>
         <source>may be a secret, and a castle is no place for one; look at it, and write a patch if it is none</source>
         <translation>può essere un segreto, e un castello non è il posto per i segreti; guardalo, e scrivi una modifica se non lo è</translation>
-    </message>
-    <message>
-        <source>nothing in it was understood; a part of a machine config can be named in patches of the castle</source>
-        <translation>non è stato capito nulla; una parte di una configurazione può essere indicata in patches del castello</translation>
-    </message>
-    <message>
-        <source>%1: a castle has one such network, the first</source>
-        <translation>%1: un castello ha una sola rete di questo tipo, la prima</translation>
-    </message>
-    <message>
-        <source>kernel arguments are not built into the image of a castle</source>
-        <translation>gli argomenti del kernel non sono inclusi nell’immagine di un castello</translation>
-    </message>
-    <message>
-        <source>is said of several machines; say it of each</source>
-        <translation>è detto di più macchine; dillo di ognuna</translation>
-    </message>
-    <message>
-        <source>“%1” is no address</source>
-        <translation>“%1” non è un indirizzo</translation>
     </message>
     <message>
         <source>a machine has one address in each network</source>
@@ -1810,12 +1702,486 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>è annidato troppo in profondità</translation>
     </message>
     <message>
-        <source>cannot be worked out without Terraform; look at what the castle has instead</source>
-        <translation>non si può calcolare senza Terraform; guarda che cosa ha invece il castello</translation>
+        <source>a castle has %1 to %2</source>
+        <translation>un castello ha da %1 a %2</translation>
     </message>
     <message>
-        <source>the VMs of a module are made by who calls it, and are not read</source>
-        <translation>le VM di un modulo le crea chi lo chiama, e non vengono lette</translation>
+        <source>is no name of a host</source>
+        <translation>non è il nome di un host</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n core(s)</source>
+        <translation>
+            <numerusform>%n core</numerusform>
+            <numerusform>%n core</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>disks %1</source>
+        <translation>dischi %1</translation>
+    </message>
+    <message>
+        <source>no file says it; names speak for it</source>
+        <translation>nessun file lo dice; lo suggeriscono i nomi</translation>
+    </message>
+    <message>
+        <source>no file says it, nor does a name; look at it</source>
+        <translation>non lo dice né un file né un nome; controllalo</translation>
+    </message>
+    <message>
+        <source>a DHCP server lent them, and they are static now; keep it from giving them to others</source>
+        <translation>li ha prestati un server DHCP, e ora sono statici; impediscigli di darli ad altri</translation>
+    </message>
+    <message>
+        <source>was encrypted, and stands in the castle in clear</source>
+        <translation>era cifrato, e nel castello sta in chiaro</translation>
+    </message>
+    <message>
+        <source>the VMIDs of a group follow its addresses; a VM that is adopted keeps its own</source>
+        <translation>i VMID di un gruppo seguono i suoi indirizzi; una VM adottata tiene il proprio</translation>
+    </message>
+    <message>
+        <source>no file tells it</source>
+        <translation>nessun file lo dice</translation>
+    </message>
+    <message>
+        <source>the machines of a network have the same</source>
+        <translation>le macchine di una rete hanno lo stesso</translation>
+    </message>
+    <message>
+        <source>some machines have it, and all get it</source>
+        <translation>alcune macchine lo hanno, e tutte lo ricevono</translation>
+    </message>
+    <message>
+        <source>no machine has this address; where a load balancer has it, set loadBalancer instead</source>
+        <translation>nessuna macchina ha questo indirizzo; se lo ha un load balancer, imposta invece loadBalancer</translation>
+    </message>
+    <message>
+        <source>is one machine&apos;s own address, and gone with it; the castle has one for all control planes</source>
+        <translation>è l’indirizzo di una sola macchina, e sparisce con essa; il castello ne ha uno per tutti i control plane</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s endpoint is the virtual address; this one stays in the certificates</source>
+        <translation>l’endpoint del castello è l’indirizzo virtuale; questo resta nei certificati</translation>
+    </message>
+    <message>
+        <source>no file tells its size</source>
+        <translation>nessun file ne dice la dimensione</translation>
+    </message>
+    <message>
+        <source>no file tells a static one</source>
+        <translation>nessun file ne indica uno statico</translation>
+    </message>
+    <message>
+        <source>the newest that has the settings where these files have them</source>
+        <translation>il più recente che ha le impostazioni dove le hanno questi file</translation>
+    </message>
+    <message>
+        <source>the configs are most like it</source>
+        <translation>le configurazioni gli somigliano di più</translation>
+    </message>
+    <message>
+        <source>machine config</source>
+        <translation>configurazione della macchina</translation>
+    </message>
+    <message>
+        <source>the configs have documents of a later Talos</source>
+        <translation>le configurazioni hanno documenti di un Talos più recente</translation>
+    </message>
+    <message>
+        <source>Castello makes castles of v1.%1 to v1.%2</source>
+        <translation>Castello crea castelli dalla v1.%1 alla v1.%2</translation>
+    </message>
+    <message>
+        <source>Talos %1 does not run it</source>
+        <translation>Talos %1 non lo esegue</translation>
+    </message>
+    <message>
+        <source>a new one, so no VM that lives is the castle&apos;s; see “castello adopt”, or where Castello made them, set the id from their notes</source>
+        <translation>uno nuovo, quindi nessuna VM in vita è del castello; vedi “castello adopt” oppure, se le ha create Castello, imposta l’id scritto nelle loro note</translation>
+    </message>
+    <message>
+        <source>the image has %1, which a castle has for Longhorn; set the version that runs</source>
+        <translation>l’immagine ha %1, che un castello ha per Longhorn; imposta la versione in uso</translation>
+    </message>
+    <message>
+        <source>the castle says this in a way of its own</source>
+        <translation>il castello lo dice a modo suo</translation>
+    </message>
+    <message>
+        <source>is not built into the image of a castle</source>
+        <translation>non viene incluso nell’immagine di un castello</translation>
+    </message>
+    <message>
+        <source>was encrypted, and a castle is in clear</source>
+        <translation>era cifrato, e un castello è in chiaro</translation>
+    </message>
+    <message>
+        <source>is a template; render it, and import what comes of it</source>
+        <translation>è un template; elaboralo e importa il risultato</translation>
+    </message>
+    <message>
+        <source>is none of the files that are imported</source>
+        <translation>non è uno dei file che si importano</translation>
+    </message>
+    <message>
+        <source>is empty</source>
+        <translation>è vuoto</translation>
+    </message>
+    <message>
+        <source>is no part of the Terraform project that has the VMs</source>
+        <translation>non fa parte del progetto Terraform che ha le VM</translation>
+    </message>
+    <message>
+        <source>is Terraform as JSON; name the state</source>
+        <translation>è Terraform in JSON; indica lo state</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation>riga %1: %2</translation>
+    </message>
+    <message>
+        <source>there is no age key</source>
+        <translation>non c’è una chiave age</translation>
+    </message>
+    <message>
+        <source>only what stands in clear is read: %1</source>
+        <translation>si legge solo ciò che è in chiaro: %1</translation>
+    </message>
+    <message>
+        <source>is encrypted, and no key at hand opens it</source>
+        <translation>è cifrato, e nessuna chiave a disposizione lo apre</translation>
+    </message>
+    <message>
+        <source>lies in a vault</source>
+        <translation>si trova in un vault</translation>
+    </message>
+    <message>
+        <source>is an expression of a template; import what it renders to</source>
+        <translation>è un’espressione di un template; importa il suo risultato</translation>
+    </message>
+    <message>
+        <source>no talenv.yaml that can be read gives %1 a value</source>
+        <translation>nessun talenv.yaml leggibile dà un valore a %1</translation>
+    </message>
+    <message>
+        <source>%1 says otherwise, and goes first</source>
+        <translation>%1 dice altro, e ha la precedenza</translation>
+    </message>
+    <message>
+        <source>is no machine of the living cluster</source>
+        <translation>non è una macchina del cluster in vita</translation>
+    </message>
+    <message>
+        <source>%1 has this address too</source>
+        <translation>anche %1 ha questo indirizzo</translation>
+    </message>
+    <message>
+        <source>These are several clusters: %1. Name the files of one</source>
+        <translation>Questi sono più cluster: %1. Indica i file di uno solo</translation>
+    </message>
+    <message>
+        <source>These files have more than %1 machines; import a part of them</source>
+        <translation>Questi file hanno più di %1 macchine; importane una parte</translation>
+    </message>
+    <message>
+        <source>line %1 is nested deeper than %2 levels; take locals for its parts</source>
+        <translation>la riga %1 è annidata oltre %2 livelli; usa dei locals per le sue parti</translation>
+    </message>
+    <message>
+        <source>line %1 is no Terraform: %2 was expected</source>
+        <translation>la riga %1 non è Terraform: era atteso %2</translation>
+    </message>
+    <message>
+        <source>a name</source>
+        <translation>un nome</translation>
+    </message>
+    <message>
+        <source>“=” or “{”</source>
+        <translation>“=” oppure “{”</translation>
+    </message>
+    <message>
+        <source>the “}” of this block</source>
+        <translation>il “}” di questo blocco</translation>
+    </message>
+    <message>
+        <source>the end of the line</source>
+        <translation>il termine della riga</translation>
+    </message>
+    <message>
+        <source>a value is not of the type that is needed</source>
+        <translation>un valore non è del tipo richiesto</translation>
+    </message>
+    <message>
+        <source>there is no member or item “%1”</source>
+        <translation>non c’è un membro o elemento “%1”</translation>
+    </message>
+    <message>
+        <source>%1.%2 is known after an apply only; name the state</source>
+        <translation>%1.%2 si conosce solo dopo un apply; indica lo state</translation>
+    </message>
+    <message>
+        <source>the result is no number</source>
+        <translation>il risultato non è un numero</translation>
+    </message>
+    <message>
+        <source>“%1” is not declared</source>
+        <translation>“%1” non è dichiarato</translation>
+    </message>
+    <message>
+        <source>Castello does not work out %1(); name the state</source>
+        <translation>Castello non calcola %1(); indica lo state</translation>
+    </message>
+    <message>
+        <source>%1() does not take these arguments</source>
+        <translation>%1() non accetta questi argomenti</translation>
+    </message>
+    <message>
+        <source>no “%1”</source>
+        <translation>nessun “%1”</translation>
+    </message>
+    <message>
+        <source>a closing quotation mark</source>
+        <translation>il segno che chiude le virgolette</translation>
+    </message>
+    <message>
+        <source>a line “%1” below</source>
+        <translation>più sotto “%1” su una riga</translation>
+    </message>
+    <message>
+        <source>n, r, t, u, &quot; or \ after the \</source>
+        <translation>n, r, t, u, &quot; oppure \ dopo \</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <translation>un valore</translation>
+    </message>
+    <message>
+        <source>the value is too large or too deep</source>
+        <translation>il valore è troppo grande o troppo profondo</translation>
+    </message>
+    <message>
+        <source>%1: a machine has more than %2 documents and patches; import fewer</source>
+        <translation>%1: una macchina ha più di %2 documenti e patch; importane meno</translation>
+    </message>
+    <message>
+        <source>%1 has every value</source>
+        <translation>%1 ha tutti i valori</translation>
+    </message>
+    <message>
+        <source>%1 cannot be imported: %2</source>
+        <translation>%1 non si può importare: %2</translation>
+    </message>
+    <message>
+        <source>There is no machine in these files; name Talos machine configs, a talconfig.yaml or topf.yaml, or a Terraform project or state with VMs of Proxmox VE</source>
+        <translation>In questi file non c’è nessuna macchina; indica configurazioni di macchine Talos, un talconfig.yaml o topf.yaml, oppure un progetto o uno state di Terraform con VM di Proxmox VE</translation>
+    </message>
+    <message>
+        <source>No machine could be read:</source>
+        <translation>Non si è potuta leggere nessuna macchina:</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Letto</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>Supposto</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Tralasciato</translation>
+    </message>
+    <message>
+        <source>Passed by</source>
+        <translation>Saltato</translation>
+    </message>
+    <message>
+        <source>for a second family set cluster.dualStack, and ipv6 of the network</source>
+        <translation>per una seconda famiglia imposta cluster.dualStack, e ipv6 della rete</translation>
+    </message>
+    <message>
+        <source>a castle encrypts disks by nodeID or a KMS, not by a TPM or a passphrase; see cluster.diskEncryption</source>
+        <translation>un castello cifra i dischi con nodeID o un KMS, non con un TPM o una passphrase; vedi cluster.diskEncryption</translation>
+    </message>
+    <message>
+        <source>this extension is not built into the image of a castle</source>
+        <translation>questa estensione non viene inclusa nell’immagine di un castello</translation>
+    </message>
+    <message>
+        <source>may have extensions that a castle&apos;s image lacks</source>
+        <translation>può avere estensioni che mancano all’immagine di un castello</translation>
+    </message>
+    <message>
+        <source>without them a deploy makes another cluster; bring them along with “castello secrets import”</source>
+        <translation>senza di essi un deploy crea un altro cluster; portali con “castello secrets import”</translation>
+    </message>
+    <message>
+        <source>is a template whose line %1, {{ %2 }}, is not worked out; import what “topf render” writes</source>
+        <translation>è un template la cui riga %1, {{ %2 }}, non viene calcolata; importa ciò che scrive “topf render”</translation>
+    </message>
+    <message>
+        <source>is no role of Talos</source>
+        <translation>non è un ruolo di Talos</translation>
+    </message>
+    <message>
+        <source>is of another cluster, %1</source>
+        <translation>è di un altro cluster, %1</translation>
+    </message>
+    <message>
+        <source>names none of its contexts; choose one with “talosctl config context”</source>
+        <translation>non indica nessuno dei suoi contesti; scegline uno con “talosctl config context”</translation>
+    </message>
+    <message>
+        <source>other files tell the machines; to ask the machines themselves, import --from-cluster</source>
+        <translation>le macchine le dicono altri file; per chiedere alle macchine stesse, importa con --from-cluster</translation>
+    </message>
+    <message>
+        <source>this config is of a role, and no file tells its machines</source>
+        <translation>questa configurazione è di un ruolo, e nessun file ne dice le macchine</translation>
+    </message>
+    <message>
+        <source>other files tell the config of its machines</source>
+        <translation>la configurazione delle sue macchine la dicono altri file</translation>
+    </message>
+    <message>
+        <source>is a patch of which no file says whose it is; it can be named in patches of the castle</source>
+        <translation>è una patch di cui nessun file dice di chi sia; si può indicare nelle patch del castello</translation>
+    </message>
+    <message>
+        <source>by its name a layer of every machine</source>
+        <translation>dal nome, uno strato di ogni macchina</translation>
+    </message>
+    <message>
+        <source>by its name a layer of the control planes</source>
+        <translation>dal nome, uno strato dei control plane</translation>
+    </message>
+    <message>
+        <source>by its name a layer of the workers</source>
+        <translation>dal nome, uno strato dei worker</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n variable(s)</source>
+        <translation>
+            <numerusform>%n variabile</numerusform>
+            <numerusform>%n variabili</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no program is run; for its machines import --from-cluster</source>
+        <translation>non viene eseguito nessun programma; per le sue macchine importa con --from-cluster</translation>
+    </message>
+    <message>
+        <source>%1 is the address of none of the VMs</source>
+        <translation>%1 non è l’indirizzo di nessuna delle VM</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files</source>
+        <translation>%1 non è tra i file</translation>
+    </message>
+    <message>
+        <source>%1 needs itself</source>
+        <translation>%1 dipende da sé stesso</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer; name the state</source>
+        <translation>%1 non è su questo computer; indica lo state</translation>
+    </message>
+    <message>
+        <source>no file gives var.%1 a value; name the .tfvars</source>
+        <translation>nessun file dà un valore a var.%1; indica il .tfvars</translation>
+    </message>
+    <message>
+        <source>its sources are not among the files; name the folder that holds both, or the state</source>
+        <translation>i suoi sorgenti non sono tra i file; indica la cartella che contiene entrambi, oppure lo state</translation>
+    </message>
+    <message>
+        <source>is no VM, and is not read</source>
+        <translation>non è una VM, e non viene letto</translation>
+    </message>
+    <message>
+        <source>The Terraform project is too much to work out; import what “tofu show -json” prints</source>
+        <translation>Il progetto Terraform è troppo da calcolare; importa ciò che stampa “tofu show -json”</translation>
+    </message>
+    <message>
+        <source>is one of several files of variables; name only the one that counts</source>
+        <translation>è uno di più file di variabili; indica solo quello che vale</translation>
+    </message>
+    <message>
+        <source>a .tfvars has plain values only</source>
+        <translation>un .tfvars ha solo valori semplici</translation>
+    </message>
+    <message>
+        <source>%1 cannot be imported: line %2 is no JSON; write it anew with “tofu show -json”</source>
+        <translation>%1 non si può importare: la riga %2 non è JSON; riscrivilo con “tofu show -json”</translation>
+    </message>
+    <message>
+        <source>is an encrypted state; import what “tofu show -json” prints</source>
+        <translation>è uno state cifrato; importa ciò che stampa “tofu show -json”</translation>
+    </message>
+    <message>
+        <source>is a state without a VM of Proxmox VE</source>
+        <translation>è uno state senza VM di Proxmox VE</translation>
+    </message>
+    <message>
+        <source>is larger than %1 MiB, which is the most that is imported</source>
+        <translation>è più grande di %1 MiB, il massimo che si importa</translation>
+    </message>
+    <message>
+        <source>The import was stopped</source>
+        <translation>L’importazione è stata fermata</translation>
+    </message>
+    <message>
+        <source>is a link that is not followed</source>
+        <translation>è un collegamento che non viene seguito</translation>
+    </message>
+    <message>
+        <source>These are more than %1 files or %2 MiB; name the folder of one cluster</source>
+        <translation>Sono più di %1 file o %2 MiB; indica la cartella di un solo cluster</translation>
+    </message>
+    <message>
+        <source>“%1” is no file that can be read; name the files to import</source>
+        <translation>“%1” non è un file leggibile; indica i file da importare</translation>
+    </message>
+    <message>
+        <source>no control plane answers; only those have the cluster&apos;s secrets</source>
+        <translation>nessun control plane risponde; solo quelli hanno i segreti del cluster</translation>
+    </message>
+    <message>
+        <source>is sensitive, or not known without Terraform</source>
+        <translation>è riservato, o non si conosce senza Terraform</translation>
+    </message>
+    <message>
+        <source>has a login in it, and a castle is no place for one</source>
+        <translation>contiene delle credenziali, e un castello non è il loro posto</translation>
+    </message>
+    <message>
+        <source>The castle would be larger than %1 MiB; import without the largest patches</source>
+        <translation>Il castello supererebbe %1 MiB; importa senza le patch più grandi</translation>
+    </message>
+    <message>
+        <source>a castle&apos;s installer is of the Image Factory</source>
+        <translation>l&apos;installer di un castello viene dalla Image Factory</translation>
+    </message>
+    <message>
+        <source>is no address</source>
+        <translation>non è un indirizzo</translation>
+    </message>
+    <message>
+        <source>a taint is encrypted or unresolved; write it into the group</source>
+        <translation>un taint è cifrato o non risolto; scrivilo nel gruppo</translation>
+    </message>
+    <message>
+        <source>nothing says which VM gets which of these configs</source>
+        <translation>nulla dice quale VM riceve quale di queste configurazioni</translation>
+    </message>
+    <message>
+        <source>%1 is sensitive, and a castle is in clear</source>
+        <translation>%1 è riservato, e un castello è in chiaro</translation>
+    </message>
+    <message>
+        <source>a further disk has no size; name it in dataDisks of the group</source>
+        <translation>un altro disco non ha dimensione; indicala in dataDisks del gruppo</translation>
     </message>
 </context>
 <context>
@@ -1825,16 +2191,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Im&amp;porta…</translation>
     </message>
     <message>
-        <source>Makes a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
-        <translation>Crea un castello da configurazioni Talos, un talconfig.yaml o file Terraform</translation>
-    </message>
-    <message>
         <source>Import a cluster: choose all of its files</source>
         <translation>Importa un cluster: scegli tutti i suoi file</translation>
-    </message>
-    <message>
-        <source>Talos, talhelper and Terraform (*.yaml *.yml *.tf *.tfvars talosconfig)</source>
-        <translation>Talos, talhelper e Terraform (*.yaml *.yml *.tf *.tfvars talosconfig)</translation>
     </message>
     <message>
         <source>All files (*)</source>
@@ -1845,30 +2203,91 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Non è stato importato nulla. %1</translation>
     </message>
     <message>
-        <source>Imported</source>
-        <translation>Importato</translation>
-    </message>
-    <message numerus="yes">
-        <source>The castle is drawn. %n thing(s) did not come along:</source>
-        <translation>
-            <numerusform>Il castello è disegnato. %n cosa non è stata portata:</numerusform>
-            <numerusform>Il castello è disegnato. %n cose non sono state portate:</numerusform>
-        </translation>
+        <source>Makes a castle of a cluster&apos;s files: machine configs, a talosconfig, talhelper, topf, Terraform</source>
+        <translation>Crea un castello dai file di un cluster: configurazioni delle macchine, un talosconfig, talhelper, topf, Terraform</translation>
     </message>
     <message>
-        <source>What did not come along</source>
-        <translation>Che cosa non è stato portato</translation>
+        <source>Import a fol&amp;der…</source>
+        <translation>Importa &amp;una cartella…</translation>
     </message>
     <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Chiudi</translation>
+        <source>Makes a castle of all that a cluster&apos;s folder holds</source>
+        <translation>Crea un castello da tutto ciò che contiene la cartella di un cluster</translation>
+    </message>
+    <message>
+        <source>Import a cluster: choose its folder</source>
+        <translation>Importa un cluster: scegli la sua cartella</translation>
+    </message>
+    <message>
+        <source>Talos and Terraform (%1)</source>
+        <translation>Talos e Terraform (%1)</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>Lettura dei file…</translation>
+    </message>
+    <message>
+        <source>Asking the machines…</source>
+        <translation>Richiesta alle macchine…</translation>
+    </message>
+    <message>
+        <source>S&amp;top the import</source>
+        <translation>Fer&amp;ma l’importazione</translation>
     </message>
 </context>
 <context>
-    <name>castello::ImportFiles</name>
+    <name>castello::ImportPage</name>
     <message>
-        <source>“%1” is no file that can be read; name the files to import</source>
-        <translation>“%1” non è un file che si può leggere; indica i file da importare</translation>
+        <source>Import</source>
+        <translation>Importazione</translation>
+    </message>
+    <message>
+        <source>This is how the castle comes of your cluster. Nothing is saved or deployed yet; look at what was assumed and left out.</source>
+        <translation>Così il castello nasce dal tuo cluster. Non è ancora stato salvato né creato nulla; controlla ciò che è stato supposto e tralasciato.</translation>
+    </message>
+    <message>
+        <source>What was read, assumed and left out</source>
+        <translation>Ciò che è stato letto, supposto e tralasciato</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Cosa</translation>
+    </message>
+    <message>
+        <source>Was</source>
+        <translation>Era</translation>
+    </message>
+    <message>
+        <source>In the castle</source>
+        <translation>Nel castello</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Da</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Perché</translation>
+    </message>
+    <message>
+        <source>&amp;Open the castle</source>
+        <translation>A&amp;pri il castello</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>&amp;Annulla</translation>
+    </message>
+    <message>
+        <source>Co&amp;py the table</source>
+        <translation>&amp;Copia la tabella</translation>
+    </message>
+    <message>
+        <source>&amp;Ask the machines</source>
+        <translation>Chiedi alle &amp;macchine</translation>
+    </message>
+    <message>
+        <source>Reads from the machines that the talosconfig leads to, and changes nothing there</source>
+        <translation>Legge dalle macchine a cui porta il talosconfig, senza cambiarvi nulla</translation>
     </message>
 </context>
 <context>
@@ -3411,6 +3830,10 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <message>
         <source>too little room for metrics</source>
         <translation>troppo poco spazio per le metriche</translation>
+    </message>
+    <message>
+        <source>two machines of one name</source>
+        <translation>due macchine con lo stesso nome</translation>
     </message>
 </context>
 <context>
@@ -8275,14 +8698,6 @@ Dopo: %2</translation>
         <translation>scrivere un castello con identità propria, dall&apos;esempio o da un altro castello</translation>
     </message>
     <message>
-        <source>make a castle of Talos machine configs, a talconfig.yaml or Terraform files</source>
-        <translation>crea un castello da configurazioni Talos, un talconfig.yaml o file Terraform</translation>
-    </message>
-    <message>
-        <source>take over the secrets of a cluster that lives: a secrets.yaml of talosctl, or a control plane&apos;s config</source>
-        <translation>prendi i segreti di un cluster che vive: un secrets.yaml di talosctl, o la configurazione di un control plane</translation>
-    </message>
-    <message>
         <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
         <translation>stampa in chiaro i segreti Talos del castello, come li legge talosctl</translation>
     </message>
@@ -8529,17 +8944,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         </translation>
     </message>
     <message>
-        <source>Everything that was read is in it.</source>
-        <translation>Contiene tutto ciò che è stato letto.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n thing(s) did not come along; they are listed above.</source>
-        <translation>
-            <numerusform>%n cosa non è stata portata; è elencata sopra.</numerusform>
-            <numerusform>%n cose non sono state portate; sono elencate sopra.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
         <translation>%1 contiene già l&apos;identità di un operatore; “castello identity show” ne stampa il destinatario. Sostituirla farebbe perdere l&apos;accesso ai propri castelli</translation>
     </message>
@@ -8625,14 +9029,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
             <numerusform>%1 è spento; torna tra %n secondo.</numerusform>
             <numerusform>%1 è spento; torna tra %n secondi.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>“%1” cannot be read; name a secrets.yaml of talosctl</source>
-        <translation>“%1” non si può leggere; indica un secrets.yaml di talosctl</translation>
-    </message>
-    <message>
-        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1. Delete %2, or keep it where nobody else reads it.</source>
-        <translation>Ora il castello ha i segreti del cluster, cifrati, in %1. Elimina %2, oppure tienilo dove nessun altro lo legge.</translation>
     </message>
     <message>
         <source>%1 has errors; nothing was done</source>
@@ -10193,6 +10589,93 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1 has the unused disk %2, which keeps its room until you remove it under Hardware, or the machine goes</source>
         <translation>%1 ha il disco inutilizzato %2, che occupa spazio finché non lo rimuovi sotto Hardware, o la macchina sparisce</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be a hostname</source>
+        <translation>“%1” non può essere un hostname</translation>
+    </message>
+    <message>
+        <source>Another machine is called “%1”; give this one another hostname</source>
+        <translation>Un’altra macchina si chiama “%1”; dai a questa un altro hostname</translation>
+    </message>
+    <message>
+        <source>This line is Markdown&apos;s fence around code; remove it, and the one at the end</source>
+        <translation>Questa riga è il delimitatore di codice di Markdown; toglila, insieme a quella in fondo</translation>
+    </message>
+    <message>
+        <source>This is a no-break space, as web pages have them; YAML wants a plain one</source>
+        <translation>Questo è uno spazio unificatore, come nelle pagine web; YAML ne vuole uno normale</translation>
+    </message>
+    <message>
+        <source>line %1 of the SOPS file is not YAML</source>
+        <translation>la riga %1 del file SOPS non è YAML</translation>
+    </message>
+    <message>
+        <source>this is no talosconfig whose current context has ca, crt and key</source>
+        <translation>questo non è un talosconfig il cui contesto corrente abbia ca, crt e key</translation>
+    </message>
+    <message>
+        <source>the talosconfig names no machine; add one with “talosctl config endpoint”</source>
+        <translation>il talosconfig non indica nessuna macchina; aggiungine una con “talosctl config endpoint”</translation>
+    </message>
+    <message>
+        <source>only the role os:admin may read a machine&apos;s config; take a talosconfig that has it</source>
+        <translation>solo il ruolo os:admin può leggere la configurazione di una macchina; prendi un talosconfig che lo abbia</translation>
+    </message>
+    <message>
+        <source>it has no address</source>
+        <translation>non ha un indirizzo</translation>
+    </message>
+    <message>
+        <source>does not answer, and what it would tell is missing: %1</source>
+        <translation>non risponde, e manca ciò che direbbe: %1</translation>
+    </message>
+    <message>
+        <source>The import was stopped</source>
+        <translation>L’importazione è stata fermata</translation>
+    </message>
+    <message>
+        <source>discovery is off, so only those are known that the talosconfig names; add the others with “talosctl config node”</source>
+        <translation>la discovery è spenta, quindi sono note solo quelle indicate dal talosconfig; aggiungi le altre con “talosctl config node”</translation>
+    </message>
+    <message>
+        <source>ask the machines that this talosconfig leads to; nothing is changed there</source>
+        <translation>chiedi alle macchine a cui porta questo talosconfig; lì non cambia nulla</translation>
+    </message>
+    <message>
+        <source>make a castle of a living cluster, or of its files or folder: machine configs, talhelper, topf, Terraform</source>
+        <translation>crea un castello da un cluster in vita, o dai suoi file o dalla sua cartella: configurazioni delle macchine, talhelper, topf, Terraform</translation>
+    </message>
+    <message>
+        <source>take over the secrets of a cluster that lives: of its machines, a secrets.yaml, a control plane&apos;s config or a Terraform state, also encrypted by SOPS; - is standard input</source>
+        <translation>prendi i segreti di un cluster in vita: dalle sue macchine, da un secrets.yaml, dalla configurazione di un control plane o da uno state di Terraform, anche cifrati con SOPS; - è lo standard input</translation>
+    </message>
+    <message>
+        <source>name the files or the folder of a cluster, or a talosconfig with --from-cluster</source>
+        <translation>indica i file o la cartella di un cluster, oppure un talosconfig con --from-cluster</translation>
+    </message>
+    <message>
+        <source>Before a deploy, look at what was assumed and left out.</source>
+        <translation>Prima di un deploy, controlla ciò che è stato supposto e tralasciato.</translation>
+    </message>
+    <message>
+        <source>name either the file with the secrets, or a talosconfig with --from-cluster</source>
+        <translation>indica il file con i segreti oppure un talosconfig con --from-cluster, non entrambi</translation>
+    </message>
+    <message>
+        <source>The castle has the cluster&apos;s secrets now, encrypted, in %1.</source>
+        <translation>Ora il castello ha i segreti del cluster, cifrati, in %1.</translation>
+    </message>
+    <message>
+        <source>They are in clear in %1: keep it where nobody else reads it.</source>
+        <translation>Sono in chiaro in %1: tienilo dove nessun altro lo legge.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more, which --json names</source>
+        <translation>
+            <numerusform>%n altro, che --json nomina</numerusform>
+            <numerusform>altri %n, che --json nomina</numerusform>
+        </translation>
     </message>
 </context>
 <context>

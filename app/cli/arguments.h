@@ -21,6 +21,7 @@ struct Arguments
     QString output; ///< --out
     QString agreedPlan; ///< --plan: the file of a plan that was agreed to
     QString from; ///< --from
+    QString cluster; ///< --from-cluster: a talosconfig
     QString role = QStringLiteral("os:admin"); ///< --role: of a client of the Talos API
     int hours = 8760; ///< --hours: how long a certificate is valid
     std::optional<double> speed; ///< of the lab, times real time

@@ -34,6 +34,20 @@ Result<std::shared_ptr<KeyStore>> openKeyStore(const Arguments &arguments)
     return castello::openKeyStore(arguments.keys, readPassphrase);
 }
 
+Async<ImportAccess> openImportAccess(Arguments arguments, std::stop_token stop)
+{
+    if (arguments.isLab()) {
+        CASTELLO_CO_TRY(lab, openLabAccess(stop));
+        const ImportAccess access {lab.keys, lab.addresses, lab.addedCertificateNames};
+        co_return access;
+    }
+    const ImportAccess access {openKeyStore(arguments)};
+    if (!access.keys && !arguments.keys.isEmpty()) {
+        co_return std::unexpected(access.keys.error());
+    }
+    co_return access;
+}
+
 Async<SitePointer> openSite(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
     if (arguments.isLab()) {

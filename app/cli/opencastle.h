@@ -4,6 +4,7 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/console.h"
+#include "app/import/importjob.h"
 #include "backends/async/async.h"
 #include "backends/engine/site.h"
 #include "model/document/castledocument.h"
@@ -28,6 +29,9 @@ struct OpenedCastle
 
 /// The key store that --keys names; the keychain by default.
 [[nodiscard]] Result<std::shared_ptr<KeyStore>> openKeyStore(const Arguments &arguments);
+
+/// The lab's, or the real network and the key store that --keys names.
+[[nodiscard]] Async<ImportAccess> openImportAccess(Arguments arguments, std::stop_token stop);
 
 /// Where the castle lives: the lab (started when it does not run) or its own providers.
 [[nodiscard]] Async<SitePointer> openSite(

@@ -64,7 +64,8 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path)
         return pageOf(castle, {*hostAt(path), {}});
     }
     const QList<Machine> machines = machinesOf(castle);
-    const auto machine = std::ranges::find(machines, path.section(u'.', 3), &Machine::name);
+    const auto machine = std::ranges::find_if(
+        machines, [&path](const Machine &it) { return machinePath(it) == path; });
     const ObservedVm *vm = machine == machines.cend() ? nullptr : workspace.live.vmOf(machine->id);
     if (vm == nullptr) {
         return failure(

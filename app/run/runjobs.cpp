@@ -253,7 +253,7 @@ void RunController::Private::show(const PlanResult &now, const Castle &castle)
 {
     plannedCastle = castle;
     live->setWorld(now.world);
-    live->setPlan(now.plan);
+    live->setPlan(now.plan, castle);
     if (castle != session->castle()) {
         live->outdatePlan(); // edited meanwhile
     }

@@ -12,6 +12,7 @@ target_sources(castello_window PRIVATE
     commands/fluxcommands.cpp
     commands/identitycommands.cpp
     commands/importcommand.cpp
+    commands/importpage.cpp
     commands/kubeconfigcommand.cpp
     commands/panelcommands.cpp
     commands/runcommands.cpp

@@ -54,6 +54,7 @@ bool isForNoCastle(const QString &command)
     const QStringList commands {u"file.new"_s,
         u"file.newFromSample"_s,
         u"file.import"_s,
+        u"file.importFolder"_s,
         u"file.open"_s,
         u"file.settings"_s,
         u"file.quit"_s,

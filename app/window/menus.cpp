@@ -61,7 +61,13 @@ void makeMenus(QMenuBar *bar,
     const PanelCommands &panels)
 {
     QMenu *file = bar->addMenu(Text::tr("&File"));
-    fill(file, actions, {u"file.new"_s, u"file.newFromSample"_s, u"file.import"_s, u"file.open"_s});
+    fill(file,
+        actions,
+        {u"file.new"_s,
+            u"file.newFromSample"_s,
+            u"file.import"_s,
+            u"file.importFolder"_s,
+            u"file.open"_s});
     QMenu *recent = file->addMenu(Text::tr("Open r&ecent"));
     recent->setObjectName(u"recentMenu"_s);
     const auto refresh = [recent, &settings, files] { fillRecent(recent, settings, files); };

@@ -220,7 +220,7 @@ bool Updating::merge(git_oid &merged,
 bool Updating::undoBrokenMerges(git_index *index, const git_tree *theirs, QStringList &keptByHand)
 {
     const auto isYaml = [](const QByteArray &text) {
-        return readYamlDocuments(text, MergeKeys::Resolved).has_value();
+        return readYamlDocuments(text, YamlDialect::OfOthers).has_value();
     };
     for (const GeneratedFile &file : m_wanted.files) {
         const QByteArray path = file.path.toUtf8();

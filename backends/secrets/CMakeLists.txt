@@ -22,6 +22,7 @@ target_sources(castello_secrets PRIVATE
     pki/keypem.cpp
     keystores/operatoridentity.cpp
     keystores/passphrasekeystore.cpp
+    keystores/sopsidentities.cpp
     pki/pki.cpp
     primitives.cpp
     processsecurity.cpp

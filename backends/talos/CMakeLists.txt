@@ -5,6 +5,7 @@ add_subdirectory(proto)
 castello_add_library(castello_talos)
 target_sources(castello_talos PRIVATE
     archivedfile.cpp
+    clustersurvey.cpp
     configdifference.cpp
     etcdcalls.cpp
     etcdsnapshot.cpp

@@ -37,6 +37,13 @@ constexpr TalosResourceType kService {"runtime"_L1, "Services.v1alpha1.talos.dev
 constexpr TalosResourceType kStaticPod {"k8s"_L1, "StaticPodStatuses.kubernetes.talos.dev"_L1};
 constexpr TalosResourceType kVolume {"runtime"_L1, "VolumeStatuses.block.talos.dev"_L1};
 constexpr TalosResourceType kExtension {"runtime"_L1, "ExtensionStatuses.runtime.talos.dev"_L1};
+constexpr TalosResourceType kAddresses {"network"_L1, "NodeAddresses.net.talos.dev"_L1};
+constexpr TalosResourceType kHostname {"network"_L1, "HostnameStatuses.net.talos.dev"_L1};
+constexpr TalosResourceType kRoute {"network"_L1, "RouteStatuses.net.talos.dev"_L1};
+constexpr TalosResourceType kProcessor {"hardware"_L1, "Processors.hardware.talos.dev"_L1};
+constexpr TalosResourceType kMemoryModule {"hardware"_L1, "MemoryModules.hardware.talos.dev"_L1};
+constexpr TalosResourceType kMember {"cluster"_L1, "Members.cluster.talos.dev"_L1};
+constexpr TalosResourceType kMachineConfig {"config"_L1, "MachineConfigs.config.talos.dev"_L1};
 
 } // namespace talosresource
 

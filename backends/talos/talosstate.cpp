@@ -15,7 +15,7 @@ using namespace talosresource;
 namespace cosi = talosapi::cosi;
 using State = cosi::resource::State::Client;
 
-Async<TalosResource> get(
+Async<QString> specOf(
     TalosConnectionPointer connection, TalosResourceType type, QString id, std::stop_token stop)
 {
     cosi::resource::GetRequest request;
@@ -25,7 +25,14 @@ Async<TalosResource> get(
     CASTELLO_CO_TRY(reply,
         callUnary<cosi::resource::GetResponse>(
             connection, &State::Get, request, Effect::Reads, stop));
-    co_return readTalosResource(id, reply.resource().spec().yamlSpec());
+    co_return reply.resource().spec().yamlSpec();
+}
+
+Async<TalosResource> get(
+    TalosConnectionPointer connection, TalosResourceType type, QString id, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(spec, specOf(connection, type, id, stop));
+    co_return readTalosResource(id, spec);
 }
 
 Async<QList<TalosResource>> list(
@@ -148,6 +155,18 @@ Async<bool> inspectExtension(
     CASTELLO_CO_TRY(extensions, list(connection, kExtension, stop));
     co_return std::ranges::any_of(extensions,
         [&extension](const TalosResource &resource) { return isExtension(resource, extension); });
+}
+
+Async<QList<TalosResource>> inspectAll(
+    TalosConnectionPointer connection, TalosResourceType type, std::stop_token stop)
+{
+    return list(std::move(connection), type, std::move(stop));
+}
+
+Async<Secret> inspectConfig(TalosConnectionPointer connection, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(spec, specOf(connection, kMachineConfig, u"v1alpha1"_s, stop));
+    co_return Secret(spec.toUtf8());
 }
 
 Async<QList<TalosResource>> inspectStaticPods(

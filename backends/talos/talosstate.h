@@ -37,4 +37,10 @@ using TalosConnectionPointer = std::shared_ptr<const TalosConnection>;
 [[nodiscard]] Async<QList<TalosResource>> inspectStaticPods(
     TalosConnectionPointer connection, std::stop_token stop);
 
+[[nodiscard]] Async<QList<TalosResource>> inspectAll(
+    TalosConnectionPointer connection, TalosResourceType type, std::stop_token stop);
+/// The active one, as it is served: see unwrappedConfig in model/import. Errors: PermissionDenied
+/// for who is no `os:admin`.
+[[nodiscard]] Async<Secret> inspectConfig(TalosConnectionPointer connection, std::stop_token stop);
+
 } // namespace castello

@@ -16,6 +16,34 @@ QString Endpoint::host() const
                         : dns;
 }
 
+QString machineKey(const QString &group, int ordinal)
+{
+    return group + u'-' + QString::number(ordinal);
+}
+
+QString machineName(const Group &group, int ordinal)
+{
+    const QString own = group.overrides.value(ordinal).hostname;
+    return own.isEmpty() ? machineKey(group.key, ordinal) : own;
+}
+
+std::optional<GroupPlace> placeNamed(const Castle &castle, const QString &name)
+{
+    for (const Group &group : castle.groups) {
+        for (const auto &[ordinal, difference] : group.overrides.asKeyValueRange()) {
+            if (!name.isEmpty() && difference.hostname == name) {
+                return GroupPlace {&group, ordinal};
+            }
+        }
+    }
+    const Group *group = castle.findGroup(name.section(u'-', 0, -2));
+    const int ordinal = name.section(u'-', -1).toInt();
+    // The way back must give the same text: no `worker-04`, no `worker-+4`.
+    return group != nullptr && ordinal > 0 && machineName(*group, ordinal) == name
+        ? std::optional(GroupPlace {group, ordinal})
+        : std::nullopt;
+}
+
 std::optional<HostRef> hostOf(const Group &group, int ordinal)
 {
     const MachineOverride difference = group.overrides.value(ordinal);

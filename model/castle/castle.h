@@ -131,6 +131,7 @@ struct Hardware : ProviderOptions
 struct MachineOverride
 {
     bool absent = false; ///< this one is taken out; the others keep their places
+    QString hostname; ///< empty = its key: `worker-2`
     std::optional<HostRef> host;
     std::optional<int> cores;
     std::optional<Mebibytes> memory;
@@ -162,6 +163,11 @@ struct Group : Hardware
 
 /// How many machines a group has: its count less those taken out.
 [[nodiscard]] int machineCount(const Group &group);
+
+/// `worker-2`: under which a machine stands in its group's `machines`.
+[[nodiscard]] QString machineKey(const QString &group, int ordinal);
+/// Its `hostname`, else its key; also of one that was taken out.
+[[nodiscard]] QString machineName(const Group &group, int ordinal);
 
 /// Where a machine of the group lives; nothing for one that was taken out, and without hosts.
 [[nodiscard]] std::optional<HostRef> hostOf(const Group &group, int ordinal);
@@ -325,5 +331,13 @@ struct Castle
     /// known providers only.
     [[nodiscard]] QList<HostRef> hosts() const;
 };
+
+struct GroupPlace
+{
+    const Group *group = nullptr;
+    int ordinal = 0;
+};
+/// The inverse of machineName; also beyond a group's count.
+[[nodiscard]] std::optional<GroupPlace> placeNamed(const Castle &castle, const QString &name);
 
 } // namespace castello

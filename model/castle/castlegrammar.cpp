@@ -124,6 +124,7 @@ inline constexpr auto kFields<Network> = std::to_array<Field<Network>>({
 template <>
 inline constexpr auto kFields<MachineOverride> = std::to_array<Field<MachineOverride>>({
     optional<&MachineOverride::absent>(u"absent"),
+    optional<&MachineOverride::hostname>(u"hostname"),
     optional<&MachineOverride::host>(u"host"),
     optional<&MachineOverride::cores>(u"cores", Between<1, kMaximumCores>()),
     optional<&MachineOverride::memory>(u"memory"),
@@ -162,7 +163,7 @@ static bool readOverrides(const Cursor &cursor, Group &group)
 static void writeOverrides(const LeafWriter &writer, const Group &group)
 {
     for (const auto &[ordinal, difference] : group.overrides.asKeyValueRange()) {
-        write(writer.inside(u"%1-%2"_s.arg(group.key).arg(ordinal)), difference);
+        write(writer.inside(machineKey(group.key, ordinal)), difference);
     }
 }
 

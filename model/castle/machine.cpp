@@ -73,7 +73,7 @@ QList<Machine> machinesOf(const Castle &castle)
             Machine machine;
             static_cast<Hardware &>(machine) = group;
             machine.id = machineId(castleId, group.id, ordinal);
-            machine.name = QStringLiteral("%1-%2").arg(group.key).arg(ordinal);
+            machine.name = machineName(group, ordinal);
             machine.groupKey = group.key;
             machine.ordinal = ordinal;
             machine.role = group.role;

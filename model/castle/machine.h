@@ -33,7 +33,7 @@ struct MachineInterface
 struct Machine : Hardware
 {
     MachineId id;
-    QString name; ///< `worker-2`: host name, VM name and Kubernetes node name
+    QString name; ///< `worker-2` or its `hostname`: host name, VM name and Kubernetes node name
     QString groupKey;
     int ordinal = 1; ///< from 1
     MachineRole role = MachineRole::Worker;

@@ -34,7 +34,7 @@ QList<PatchList> patchListsOf(Castle &castle)
     for (Group &group : castle.groups) {
         lists.append({{u"groups"_s, group.key, u"patches"_s}, &group.patches});
         for (auto it = group.overrides.begin(); it != group.overrides.end(); ++it) {
-            const QString machine = u"%1-%2"_s.arg(group.key).arg(it.key());
+            const QString machine = machineKey(group.key, it.key());
             lists.append({{u"groups"_s, group.key, u"machines"_s, machine, u"patches"_s},
                 &it.value().patches});
         }

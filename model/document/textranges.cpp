@@ -3,9 +3,8 @@
 #include "model/document/textranges.h"
 
 #include "model/base/text.h"
+#include "model/yaml/libyaml.h"
 #include "model/yaml/sourcetext.h"
-
-#include <yaml.h>
 
 #include <algorithm>
 
@@ -22,50 +21,6 @@ std::unexpected<Error> refused(const QString &reason)
         reason);
 }
 
-/// libyaml counts characters; this finds their bytes.
-class CharacterOffsets
-{
-public:
-    CharacterOffsets(QByteArrayView text, qsizetype shift)
-        : m_shift(shift)
-    {
-        if (std::ranges::all_of(text, [](char c) { return static_cast<signed char>(c) >= 0; })) {
-            return; // ASCII: characters are bytes
-        }
-        for (qsizetype i = 0; i < text.size(); ++i) {
-            if ((static_cast<unsigned char>(text[i]) & 0xC0) != 0x80) {
-                m_starts.append(i);
-            }
-        }
-        m_starts.append(text.size());
-    }
-
-    [[nodiscard]] qsizetype byteOf(const yaml_mark_t &mark) const
-    {
-        const auto index = qsizetype(mark.index);
-        return m_shift
-            + (m_starts.isEmpty() ? index : m_starts.at(std::min(index, m_starts.size() - 1)));
-    }
-
-private:
-    qsizetype m_shift;
-    QList<qsizetype> m_starts;
-};
-
-/// One event of libyaml, freed when it goes.
-class Event
-{
-public:
-    Event() = default;
-    ~Event() { yaml_event_delete(&m_event); }
-    Q_DISABLE_COPY_MOVE(Event)
-    yaml_event_t *get() { return &m_event; }
-    const yaml_event_t *operator->() const { return &m_event; }
-
-private:
-    yaml_event_t m_event {};
-};
-
 /// Builds the tree from libyaml's events.
 class RangeReader
 {
@@ -73,22 +28,14 @@ public:
     explicit RangeReader(QByteArrayView text)
         : m_source(text)
         , m_offsets(m_source.bytes(), text.size() - m_source.bytes().size())
-    {
-        yaml_parser_initialize(&m_parser);
-        const char *first = m_source.bytes().data();
-        // libyaml takes no null, which an empty text has.
-        const auto *bytes = reinterpret_cast<const unsigned char *>(first != nullptr ? first : "");
-        yaml_parser_set_encoding(&m_parser, YAML_UTF8_ENCODING);
-        yaml_parser_set_input_string(&m_parser, bytes, std::size_t(m_source.bytes().size()));
-    }
-    ~RangeReader() { yaml_parser_delete(&m_parser); }
-    Q_DISABLE_COPY_MOVE(RangeReader)
+        , m_parser(m_source.bytes())
+    { }
 
     Result<TextPart> readDocument()
     {
         for (const yaml_event_type_t wanted :
             {YAML_STREAM_START_EVENT, YAML_DOCUMENT_START_EVENT}) {
-            Event event;
+            LibyamlEvent event;
             if (!next(event) || event->type != wanted) {
                 return refused(problem());
             }
@@ -97,29 +44,29 @@ public:
     }
 
 private:
-    bool next(Event &event) { return yaml_parser_parse(&m_parser, event.get()) == 1; }
-    [[nodiscard]] QString problem() const { return QString::fromUtf8(m_parser.problem); }
-    [[nodiscard]] TextRange rangeOf(const Event &event) const
+    bool next(LibyamlEvent &event) { return m_parser.next(event); }
+    [[nodiscard]] QString problem() const { return m_parser.problem(); }
+    [[nodiscard]] TextRange rangeOf(const LibyamlEvent &event) const
     {
         return {m_offsets.byteOf(event->start_mark), m_offsets.byteOf(event->end_mark)};
     }
     Result<TextPart> readNext()
     {
-        Event event;
+        LibyamlEvent event;
         return next(event) ? readValue(event) : refused(problem());
     }
-    Result<TextPart> readValue(const Event &event);
-    [[nodiscard]] TextPart scalar(const Event &event) const;
-    Result<TextPart> readSequence(const Event &start);
-    Result<TextPart> readMapping(const Event &start);
+    Result<TextPart> readValue(const LibyamlEvent &event);
+    [[nodiscard]] TextPart scalar(const LibyamlEvent &event) const;
+    Result<TextPart> readSequence(const LibyamlEvent &start);
+    Result<TextPart> readMapping(const LibyamlEvent &start);
 
     SourceText m_source;
     CharacterOffsets m_offsets;
-    yaml_parser_t m_parser {};
+    LibyamlParser m_parser;
     int m_depth = 0;
 };
 
-TextPart RangeReader::scalar(const Event &event) const
+TextPart RangeReader::scalar(const LibyamlEvent &event) const
 {
     const auto &data = event->data.scalar;
     TextPart part;
@@ -140,7 +87,7 @@ TextPart RangeReader::scalar(const Event &event) const
     return part;
 }
 
-Result<TextPart> RangeReader::readValue(const Event &event)
+Result<TextPart> RangeReader::readValue(const LibyamlEvent &event)
 {
     if (m_depth >= kMaximumDepth) {
         return refused(Text::tr("It is nested too deeply"));
@@ -163,7 +110,7 @@ Result<TextPart> RangeReader::readValue(const Event &event)
     }
 }
 
-Result<TextPart> RangeReader::readSequence(const Event &start)
+Result<TextPart> RangeReader::readSequence(const LibyamlEvent &start)
 {
     const auto &data = start->data.sequence_start;
     TextPart part;
@@ -173,7 +120,7 @@ Result<TextPart> RangeReader::readSequence(const Event &start)
     part.hasProperties = data.anchor || data.tag;
     ++m_depth;
     while (true) {
-        Event event;
+        LibyamlEvent event;
         if (!next(event)) {
             return refused(problem());
         }
@@ -193,7 +140,7 @@ Result<TextPart> RangeReader::readSequence(const Event &start)
     }
 }
 
-Result<TextPart> RangeReader::readMapping(const Event &start)
+Result<TextPart> RangeReader::readMapping(const LibyamlEvent &start)
 {
     const auto &data = start->data.mapping_start;
     TextPart part;
@@ -203,7 +150,7 @@ Result<TextPart> RangeReader::readMapping(const Event &start)
     part.hasProperties = data.anchor || data.tag;
     ++m_depth;
     while (true) {
-        Event key;
+        LibyamlEvent key;
         if (!next(key)) {
             return refused(problem());
         }

@@ -129,6 +129,10 @@ Result<AddedService> duplicateGroup(Castle &castle, const Group &original)
     group = original;
     group.key = fresh.key;
     group.id = fresh.id;
+    for (MachineOverride &difference : group.overrides) {
+        difference.hostname.clear();
+    }
+    group.overrides.removeIf([](auto entry) { return *entry == MachineOverride(); });
     fitToProviders(castle, group, GroupEdit::Added);
     group.addresses.clear();
     for (const QString &network : original.addresses.keys()) {
@@ -145,11 +149,14 @@ Result<AddedService> duplicateMachine(Castle &castle, Group &group, int ordinal)
     const int added = group.count + 1;
     setCount(castle, group, added);
     if (group.overrides.contains(ordinal)) {
-        group.overrides.insert(added, group.overrides.value(ordinal));
+        MachineOverride difference = group.overrides.value(ordinal);
+        difference.hostname.clear();
+        if (difference != MachineOverride()) {
+            group.overrides.insert(added, difference);
+        }
     }
-    return AddedService {
-        GestureText::tr("Duplicate %1").arg(u"%1-%2"_s.arg(group.key).arg(ordinal)),
-        machinePath(group.key, u"%1-%2"_s.arg(group.key).arg(added))};
+    return AddedService {GestureText::tr("Duplicate %1").arg(machineKey(group.key, ordinal)),
+        machinePath(group.key, machineKey(group.key, added))};
 }
 
 /// At another name on the web: two apps at one name would take turns.
@@ -272,7 +279,7 @@ QString nameOfItem(const QString &path)
 {
     const int ordinal = ordinalAt(path);
     const auto host = hostAt(path);
-    return ordinal > 0 ? u"%1-%2"_s.arg(keyOf(path)).arg(ordinal) : host ? host->host : keyOf(path);
+    return ordinal > 0 ? machineKey(keyOf(path), ordinal) : host ? host->host : keyOf(path);
 }
 
 } // namespace castello

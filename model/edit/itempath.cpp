@@ -79,6 +79,11 @@ QString groupPath(const QString &group)
     return joinYamlPath({u"groups"_s, group});
 }
 
+QString machinePath(const Machine &machine)
+{
+    return machinePath(machine.groupKey, machineKey(machine.groupKey, machine.ordinal));
+}
+
 QString machinePath(const QString &group, const QString &machine)
 {
     return joinYamlPath({u"groups"_s, group, u"machines"_s, machine});

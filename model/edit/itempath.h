@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "model/castle/castle.h"
+#include "model/castle/machine.h"
 
 #include <QString>
 
@@ -41,6 +41,7 @@ enum class ItemKind {
 [[nodiscard]] QString groupPath(const QString &group);
 /// `machine` is the machine's name.
 [[nodiscard]] QString machinePath(const QString &group, const QString &machine);
+[[nodiscard]] QString machinePath(const Machine &machine);
 [[nodiscard]] QString networkPath(const QString &network);
 [[nodiscard]] QString appPath(const QString &app);
 [[nodiscard]] QString chartPath(const QString &chart);

@@ -94,15 +94,14 @@ QByteArray castleText(const Castle &castle)
 {
     const QList<Leaf> leaves = leavesOf(castle);
     Lines lines;
-    QStringList last;
-    for (const Leaf &leaf : leaves) {
-        const QStringList path = lineOf(leaf.path);
-        if (path == last) {
-            continue; // stands in the braces of the line before
-        }
-        last = path;
+    for (auto leaf = leaves.begin(); leaf != leaves.end();) {
+        const QStringList path = lineOf(leaf->path);
+        const auto next = std::find_if(
+            leaf, leaves.end(), [&path](const Leaf &other) { return lineOf(other.path) != path; });
         lines.add(path,
-            path.last() == u"patches" ? inLines(leaf.yaml, path.size()) : bracesYaml(leaves, path));
+            path.last() == u"patches" ? inLines(leaf->yaml, path.size())
+                                      : bracesYaml({leaf, next}, path));
+        leaf = next;
     }
     return lines.text().toUtf8();
 }

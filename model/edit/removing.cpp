@@ -84,10 +84,13 @@ void removeNetwork(Castle &castle, const QString &key)
 /// The others keep their places: in the middle one becomes absent, at the end the count falls.
 void removeMachine(Castle &castle, Group &group, int ordinal)
 {
-    group.overrides[ordinal] = {};
-    group.overrides[ordinal].absent = true;
+    MachineOverride gone;
+    gone.absent = true;
+    gone.hostname = group.overrides.value(ordinal).hostname; // by which etcd may still know it
+    group.overrides[ordinal] = gone;
     int count = group.count;
-    while (count > 0 && group.overrides.value(count).absent) {
+    while (count > 0 && group.overrides.value(count).absent
+        && group.overrides.value(count).hostname.isEmpty()) {
         --count;
     }
     if (count < group.count) {

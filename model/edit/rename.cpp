@@ -43,7 +43,7 @@ QList<PathEdit> hostEdits(const Castle &castle, Replace replace)
         for (auto it = group.overrides.cbegin(); it != group.overrides.cend(); ++it) {
             const auto host = it->host ? replace(*it->host) : std::nullopt;
             if (host) {
-                const QString machine = u"%1-%2"_s.arg(group.key).arg(it.key());
+                const QString machine = machineKey(group.key, it.key());
                 edits.append({machinePath(group.key, machine) + u".host"_s, host->toString()});
             }
         }
@@ -60,8 +60,8 @@ Result<Addition> renameGroup(const Castle &castle, const QString &key, const QSt
     const QString path = groupPath(key);
     QList<PathEdit> edits;
     for (auto it = group->overrides.cbegin(); it != group->overrides.cend(); ++it) {
-        const QString machine = u"%1-%2"_s.arg(key).arg(it.key());
-        edits.append({machinePath(key, machine), {}, u"%1-%2"_s.arg(name).arg(it.key())});
+        const QString machine = machineKey(key, it.key());
+        edits.append({machinePath(key, machine), {}, machineKey(name, it.key())});
     }
     if (group->id == name) {
         edits.append({path + u".id"_s, {}}); // back to the name that it began with

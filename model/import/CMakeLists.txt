@@ -1,19 +1,44 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
-    assembling.cpp
+    assembly/assembling.cpp
+    assembly/configdifference.cpp
+    assembly/importedgroups.cpp
+    assembly/importednetworks.cpp
+    assembly/importedpatches.cpp
+    assembly/importedsettings.cpp
+    assembly/remainder.cpp
+    assembly/secretsieve.cpp
+    filekinds.cpp
+    foreignfiles.cpp
     foreignvalue.cpp
     foundcluster.cpp
-    hcl/hclexpression.cpp
-    hcl/hclfile.cpp
-    hcl/hcltoken.cpp
+    hcl/hclbody.cpp
+    hcl/hclcollectionfunctions.cpp
+    hcl/hclevaluation.cpp
+    hcl/hclfunctions.cpp
+    hcl/hclnumberfunctions.cpp
+    hcl/hcltemplate.cpp
+    hcl/hclterms.cpp
+    hcl/hcltextfunctions.cpp
+    hcl/hcltypes.cpp
+    hcl/hclvalue.cpp
     importcastle.cpp
-    machineconfigs.cpp
-    patchsecrets.cpp
-    remainder.cpp
-    talhelper.cpp
-    talosparts.cpp
-    terraform.cpp
-    terraformvalues.cpp
-    terraformvm.cpp
+    importreport.cpp
+    talos/configfacts.cpp
+    talos/configparts.cpp
+    talos/gotemplate.cpp
+    talos/linkfacts.cpp
+    talos/livingcluster.cpp
+    talos/machineconfigs.cpp
+    talos/talenv.cpp
+    talos/talhelper.cpp
+    talos/topf.cpp
+    terraform/terraformcluster.cpp
+    terraform/terraformfolder.cpp
+    terraform/terraformmodule.cpp
+    terraform/terraformproject.cpp
+    terraform/terraformresource.cpp
+    terraform/terraformstate.cpp
+    terraform/terraformvm.cpp
 )

@@ -2,39 +2,144 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/import/foreignvalue.h"
 
+#include "model/yaml/yamlpath.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <ranges>
+
 namespace castello {
 
-const YamlValue *below(const YamlValue &value, QStringView path)
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ForeignValue innerValue(
+    const ForeignValue &outer, const YamlValue &value, const QString &key, TextPosition position)
 {
-    return findYamlValue(value, path.toString().split(u'.'));
+    const bool hasLine = outer.lineOffset && position.line > 0;
+    return {value,
+        {outer.place.source, hasLine ? *outer.lineOffset + position.line : outer.place.line},
+        outer.path.isEmpty() ? key : outer.path + u'.' + key,
+        outer.lineOffset};
+}
+
+} // namespace
+
+ForeignValue ForeignValue::operator[](QStringView keys) const
+{
+    const YamlValue *inner = &value;
+    TextPosition position;
+    for (const QStringView key : keys.tokenize(u'.')) {
+        const auto entry = std::ranges::find(inner->entries(), key, &YamlValue::Entry::key);
+        if (entry == inner->entries().end()) {
+            return {{}, place, {}, lineOffset};
+        }
+        inner = &entry->value;
+        position = entry->keyPosition;
+    }
+    return innerValue(*this, *inner, keys.toString(), position);
+}
+
+ForeignValue ForeignValue::child(const YamlValue::Entry &entry) const
+{
+    return innerValue(*this, entry.value, entry.key, entry.keyPosition);
+}
+
+QList<ForeignValue> ForeignValue::items() const
+{
+    QList<ForeignValue> all;
+    for (const YamlValue &item : value.items()) {
+        all.append(innerValue(*this, item, QString::number(all.size()), item.position()));
+    }
+    return all;
+}
+
+QString ForeignValue::text() const
+{
+    return plainText(value);
+}
+
+QStringList ForeignValue::texts() const
+{
+    QStringList all;
+    std::ranges::transform(value.items(), std::back_inserter(all), plainText);
+    return all;
+}
+
+bool ForeignValue::isTrue() const
+{
+    const QString said = text().toLower();
+    return said == u"true" || said == u"yes" || said == u"on";
+}
+
+QString plainText(const YamlValue &value)
+{
+    return QString(value.text()).remove(kWasEncrypted);
 }
 
 QString textAt(const YamlValue &value, QStringView key)
 {
     const YamlValue *found = value.find(key);
-    return found && found->isScalar() ? found->text() : QString();
+    return found != nullptr ? plainText(*found) : QString();
 }
 
-QMap<QString, QString> textsOf(const YamlValue &mapping)
+const YamlValue *below(const YamlValue &value, QStringView path)
 {
-    QMap<QString, QString> texts;
-    for (const YamlValue::Entry &entry : mapping.entries()) {
-        if (entry.value.isScalar()) {
-            texts.insert(entry.key, entry.value.text());
-        }
+    const YamlValue *inner = &value;
+    for (const QStringView key : path.tokenize(u'.')) {
+        inner = inner != nullptr ? inner->find(key) : nullptr;
     }
-    return texts;
+    return inner;
 }
 
-QStringList listOf(const YamlValue &sequence)
+YamlValue nestedAt(const QStringList &path, YamlValue value)
 {
-    QStringList texts;
-    for (const YamlValue &item : sequence.items()) {
-        if (item.isScalar()) {
-            texts.append(item.text());
-        }
+    for (const QString &key : path | std::views::reverse) {
+        value = YamlValue::mapping({{key, std::move(value)}});
     }
-    return texts;
+    return value;
+}
+
+QString whyUnresolved(const QString &text)
+{
+    static const QRegularExpression variable(uR"(\$\{([A-Za-z_]\w*+)[^{}\s]*+\})"_s);
+    static const QRegularExpression vault(uR"(\A(?:op|vault|akv|bws|ref\+\w+)://)"_s);
+    if (text.startsWith("ENC["_L1)) {
+        return ImportText::tr("is encrypted, and no key at hand opens it");
+    }
+    if (text.contains(kUnknownPart)) {
+        return ImportText::tr("is sensitive, or not known without Terraform");
+    }
+    if (text.contains("://"_L1) && vault.match(text).hasMatch()) {
+        return ImportText::tr("lies in a vault");
+    }
+    if (text.contains("{{"_L1) || text.contains("#{"_L1)) {
+        return ImportText::tr("is an expression of a template; import what it renders to");
+    }
+    const auto named = text.contains("${"_L1) ? variable.match(text) : QRegularExpressionMatch();
+    return named.hasMatch()
+        ? ImportText::tr("no talenv.yaml that can be read gives %1 a value").arg(named.captured(1))
+        : QString();
+}
+
+QString folderOf(const QString &name)
+{
+    return name.contains(u'/') ? name.section(u'/', 0, -2) : QString();
+}
+
+QString baseNameOf(const QString &name)
+{
+    return name.section(u'/', -1);
+}
+
+QString pathFrom(const QString &folder, const QString &path)
+{
+    const QString clean
+        = QDir::cleanPath(folder.isEmpty() || path.startsWith(u'/') ? path : folder + u'/' + path);
+    return clean == u"." ? QString() : clean;
 }
 
 } // namespace castello

@@ -2,72 +2,54 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "model/import/foundcluster.h"
-#include "model/yaml/yamlpath.h"
+#include "model/import/importreport.h"
 #include "model/yaml/yamlvalue.h"
 
-#include <QCoreApplication>
+#include <QMap>
 
-/// What the readers share.
+/// Values of other tools' YAML.
 
 namespace castello {
 
-struct ImportText
+/// Stands in a text that was encrypted, which a castle then has only where it cannot do without.
+inline constexpr QChar kWasEncrypted {u'\uE000'};
+
+/// A value that knows where it stands; null where a file has none.
+struct ForeignValue
 {
-    Q_DECLARE_TR_FUNCTIONS(castello::Import)
+    YamlValue value;
+    SourcePlace place;
+    QString path {};
+    /// Added to the lines of what is inside; nothing = those are of no file.
+    std::optional<int> lineOffset = 0;
+
+    /// By keys with dots between them.
+    [[nodiscard]] ForeignValue operator[](QStringView keys) const;
+    [[nodiscard]] ForeignValue child(const YamlValue::Entry &entry) const;
+    [[nodiscard]] QList<ForeignValue> items() const;
+    [[nodiscard]] bool isSaid() const { return !value.isNull(); }
+    /// Without kWasEncrypted; empty for what is no scalar.
+    [[nodiscard]] QString text() const;
+    [[nodiscard]] QStringList texts() const;
+    /// As Go's YAML 1.1 has it: also `yes` and `on`.
+    [[nodiscard]] bool isTrue() const;
 };
 
-/// A file that is imported.
-struct ForeignFile
-{
-    QString name;
-    QByteArray text;
-    friend bool operator==(const ForeignFile &, const ForeignFile &) = default;
-};
-
-/// A value of a file that knows where it stands, so that what is not understood can be told.
-class ForeignValue
-{
-public:
-    ForeignValue(const YamlValue &value, QString fileName, FoundCluster &found, QString path = {})
-        : m_value(value)
-        , m_fileName(std::move(fileName))
-        , m_found(found)
-        , m_path(std::move(path))
-    { }
-
-    [[nodiscard]] const YamlValue &value() const { return m_value; }
-    [[nodiscard]] FoundCluster &found() const { return m_found; }
-    [[nodiscard]] const QString &fileName() const { return m_fileName; }
-    [[nodiscard]] ForeignValue child(const YamlValue::Entry &entry) const
-    {
-        return {entry.value, m_fileName, m_found, childYamlPath(m_path, entry.key)};
-    }
-    [[nodiscard]] ForeignValue item(qsizetype index) const
-    {
-        return {m_value.items().at(index),
-            m_fileName,
-            m_found,
-            childYamlPath(m_path, QString::number(index))};
-    }
-    void leave(const QString &reason) const
-    {
-        m_found.leftBehind.append({m_fileName, m_value.position(), m_path, reason});
-    }
-
-private:
-    const YamlValue &m_value;
-    QString m_fileName;
-    FoundCluster &m_found;
-    QString m_path;
-};
-
+[[nodiscard]] QString plainText(const YamlValue &value);
+/// The plain text of a member; empty when there is none.
+[[nodiscard]] QString textAt(const YamlValue &value, QStringView key);
 /// What stands below nested keys, `machine.network.hostname`; null pointer when there is nothing.
 [[nodiscard]] const YamlValue *below(const YamlValue &value, QStringView path);
-/// The text of a member; empty when there is none.
-[[nodiscard]] QString textAt(const YamlValue &value, QStringView key);
-/// The texts of a mapping of scalars or of a sequence of them.
-[[nodiscard]] QMap<QString, QString> textsOf(const YamlValue &mapping);
-[[nodiscard]] QStringList listOf(const YamlValue &sequence);
+[[nodiscard]] YamlValue nestedAt(const QStringList &path, YamlValue value);
+
+/// Why a text is not yet what a machine gets, translated: a variable, a template's expression, a
+/// reference to a vault, a ciphertext. Empty when it is.
+[[nodiscard]] QString whyUnresolved(const QString &text);
+
+/// `a/b` of `a/b/c.yaml`; empty at the top.
+[[nodiscard]] QString folderOf(const QString &name);
+[[nodiscard]] QString baseNameOf(const QString &name);
+/// A path as seen from a folder, as seen from the top.
+[[nodiscard]] QString pathFrom(const QString &folder, const QString &path);
 
 } // namespace castello

@@ -2,36 +2,196 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/import/foundcluster.h"
 
-#include <algorithm>
+#include "model/import/importsources.h"
+#include "model/validate/patchsecrets.h"
+
+#include <QRegularExpression>
+#include <QUrl>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
-QString LeftBehind::toString() const
+namespace {
+
+template <class... Members>
+void fillUnsaid(FoundMachine &machine, const FoundMachine &more, Members... members)
 {
-    const QString place = position.line > 0 ? u"%1:%2"_s.arg(source).arg(position.line) : source;
-    return u"%1: %2: %3"_s.arg(place, subject, reason);
+    const FoundMachine unsaid;
+    ((machine.*members = machine.*members == unsaid.*members ? more.*members : machine.*members),
+        ...);
 }
 
-FoundMachine &FoundCluster::machineAt(const std::optional<IpAddress> &address, const QString &name)
+/// Talos takes what is before the first dot.
+QString shortName(const QString &name)
 {
-    auto it = machines.end();
-    if (address) {
-        it = std::ranges::find(machines, address, &FoundMachine::address);
+    return name.section(u'.', 0, 0).toLower();
+}
+
+bool isSameFact(Fact fact, const QString &a, const QString &b)
+{
+    const bool isVersion = fact == Fact::Talos || fact == Fact::Kubernetes;
+    return a == b || fact == Fact::Longhorn || (isVersion && a.startsWith(b + u'.'));
+}
+
+} // namespace
+
+QString FoundCluster::resolved(const ForeignValue &value)
+{
+    const QString why = whyUnresolved(value.text());
+    if (!why.isEmpty()) {
+        leaveOut(value, why);
     }
-    if (it == machines.end() && !name.isEmpty()) {
-        it = std::ranges::find_if(machines, [&](const FoundMachine &machine) {
-            return machine.name == name && (!address || !machine.address);
-        });
+    return why.isEmpty() ? value.text() : QString();
+}
+
+void FoundCluster::leaveOut(const ForeignValue &value, const QString &reason)
+{
+    report.leaveOut(value.place, value.path, reason);
+}
+
+void FoundCluster::tell(Fact fact, const ForeignValue &value)
+{
+    tell(fact, value, value.text());
+}
+
+void FoundCluster::tell(Fact fact, const ForeignValue &value, const QString &text)
+{
+    if (const QString why = whyUnresolved(text); !why.isEmpty() || text.isEmpty()) {
+        if (!why.isEmpty() && !m_facts.contains(fact)) {
+            leaveOut(value, why);
+        }
+        return;
     }
-    if (it == machines.end()) {
-        machines.append(FoundMachine {});
-        it = std::prev(machines.end());
+    if (text.contains("://"_L1) && (isSecretText(text) || !QUrl(text).userInfo().isEmpty())) {
+        leaveOut(value, ImportText::tr("has a login in it, and a castle is no place for one"));
+        return;
     }
-    it->address = address ? address : it->address;
-    it->name = it->name.isEmpty() ? name : it->name;
-    return *it;
+    const bool lacksV = (fact == Fact::Talos || fact == Fact::Kubernetes) && text.front().isDigit();
+    const Told said {
+        lacksV ? u'v' + text : text, value.place, value.value.text().contains(kWasEncrypted)};
+    const Told first = m_facts.value(fact, said);
+    m_facts.insert(fact, first);
+    if (!isSameFact(fact, first.text, said.text)) {
+        report.add({ImportNote::Kind::LeftOut,
+            value.place,
+            value.path,
+            ImportText::tr("%1 says otherwise, and goes first").arg(first.place.toString()),
+            said.wasEncrypted ? QString() : said.text,
+            first.text});
+    }
+}
+
+qsizetype FoundCluster::indexOf(const FoundMachine &machine) const
+{
+    const qsizetype named = m_byName.value(shortName(machine.name), -1);
+    return named >= 0 || !machine.address ? named : m_byAddress.value(*machine.address, -1);
+}
+
+void FoundCluster::addTo(qsizetype index, const FoundMachine &more)
+{
+    using M = FoundMachine;
+    FoundMachine &machine = m_machines[index];
+    const auto differs = [&](const QString &subject, const QString &first, const QString &second) {
+        const bool isOther = !first.isEmpty() && !second.isEmpty() && first != second;
+        if (isOther) {
+            report.add({ImportNote::Kind::LeftOut,
+                more.place,
+                subject,
+                ImportText::tr("%1 says otherwise, and goes first").arg(machine.place.toString()),
+                second,
+                first});
+        }
+        return isOther;
+    };
+    const auto text
+        = [](const std::optional<IpAddress> &it) { return it ? it->toString() : QString(); };
+    const auto length = [](const M &it) {
+        return it.prefixLength > 0 ? u"/%1"_s.arg(it.prefixLength) : QString();
+    };
+    differs(u"hostname"_s, shortName(machine.name), shortName(more.name));
+    if (!differs(u"address"_s, text(machine.address), text(more.address))) {
+        differs(u"cidr"_s, length(machine), length(more));
+        differs(u"gateway"_s, text(machine.gateway), text(more.gateway));
+        machine.isAddressLent = machine.address ? machine.isAddressLent : more.isAddressLent;
+        fillUnsaid(machine, more, &M::address, &M::prefixLength, &M::gateway);
+    }
+    if (!machine.config.isEmpty() && !more.config.isEmpty()) {
+        report.leaveOut(more.place,
+            u"patches"_s,
+            ImportText::tr("other files tell the config of its machines"));
+    }
+    fillUnsaid(machine, more, &M::place, &M::name, &M::role, &M::likelyRole);
+    fillUnsaid(machine, more, &M::dns, &M::ntp, &M::mtu, &M::vlan, &M::bridge);
+    fillUnsaid(machine, more, &M::host, &M::vmid, &M::cores, &M::cpuType, &M::memory);
+    fillUnsaid(machine, more, &M::systemDisk, &M::dataDisks);
+    if (machine.config.isEmpty()) {
+        machine.config = more.config;
+        fillUnsaid(
+            machine, more, &M::volumes, &M::labels, &M::taints, &M::sysctls, &M::kernelModules);
+    }
+    if (machine.address && !m_byAddress.contains(*machine.address)) {
+        m_byAddress.insert(*machine.address, index);
+    }
+    if (!machine.name.isEmpty()) {
+        m_byName.insert(shortName(machine.name), index);
+    }
+}
+
+void FoundCluster::addMachines(const QList<FoundMachine> &machines)
+{
+    const qsizetype earlier = m_machines.size();
+    QSet<qsizetype> matched;
+    for (FoundMachine machine : machines) {
+        qsizetype index = indexOf(machine);
+        if (index < 0 || index >= earlier || matched.contains(index)) {
+            if (m_isClosed) {
+                report.leaveOut(machine.place,
+                    machine.name,
+                    ImportText::tr("is no machine of the living cluster"));
+                continue;
+            }
+            if (machine.address && m_byAddress.contains(*machine.address)) {
+                report.add({ImportNote::Kind::LeftOut,
+                    machine.place,
+                    machine.name,
+                    ImportText::tr("%1 has this address too")
+                        .arg(m_machines.at(m_byAddress.value(*machine.address)).name),
+                    machine.address->toString()});
+                machine.address.reset();
+            }
+            index = m_machines.size();
+            m_machines.append(FoundMachine());
+        }
+        matched.insert(index);
+        addTo(index, machine);
+    }
+}
+
+std::unexpected<Error> severalClusters(const QStringList &places)
+{
+    return failure(ErrorCode::InvalidInput,
+        ImportText::tr("These are several clusters: %1. Name the files of one")
+            .arg(places.join(", "_L1)));
+}
+
+std::unexpected<Error> tooManyMachines()
+{
+    return failure(ErrorCode::InvalidInput,
+        ImportText::tr("These files have more than %1 machines; import a part of them")
+            .arg(kMostImportedMachines));
+}
+
+std::optional<MachineRole> roleOfName(const QString &name)
+{
+    static const QRegularExpression words(
+        uR"((?<![a-z])(?:(control(?:ler|plane)?|ctrl|master|cp)|work(?:er)?|wk|wrk|agent)s?(?![a-z]))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const auto match = words.match(name);
+    if (!match.hasMatch()) {
+        return std::nullopt;
+    }
+    return match.hasCaptured(1) ? MachineRole::ControlPlane : MachineRole::Worker;
 }
 
 } // namespace castello

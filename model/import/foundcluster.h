@@ -3,59 +3,125 @@
 #pragma once
 
 #include "model/castle/castle.h"
+#include "model/import/foreignvalue.h"
 
-#include <QList>
+#include <QHash>
 
 #include <optional>
 
-/// What the readers of foreign files find, before a castle is made of it (assembling.h).
+/// What the readers of foreign files find, before a castle is made of it (assembly/).
 
 namespace castello {
 
-/// Something that the castle does not say though a file did.
-struct LeftBehind
+/// One document of a machine config, or of a patch.
+struct ConfigPart : ForeignValue
 {
-    QString source; ///< the file, or the machine
-    TextPosition position; ///< of the file; not known for what several lines say together
-    QString subject; ///< as the file has it: `nodes.0.installDisk`
-    QString reason; ///< translated; and what to do, if anything
-    /// `talconfig.yaml:12: nodes.0.installDisk: …`
-    [[nodiscard]] QString toString() const;
-    friend bool operator==(const LeftBehind &, const LeftBehind &) = default;
+    bool isOfWholeConfig = false; ///< what that does not say, its machine does not have
 };
 
-/// A machine as it was found; unset = the file does not say.
+/// Unset, empty or 0 = no file says.
 struct FoundMachine
 {
+    SourcePlace place;
     QString name;
     std::optional<MachineRole> role;
+    std::optional<MachineRole> likelyRole; ///< by its name, where nothing says it
     std::optional<IpAddress> address;
-    QString network; ///< key in the castle; empty = that which has the address
+    bool isAddressLent = false; ///< by a DHCP server
+    int prefixLength = 0;
+    std::optional<IpAddress> gateway;
+    QList<IpAddress> dns;
+    QStringList ntp;
+    int mtu = 0;
+    int vlan = 0;
+    QString bridge;
     QString host; ///< of Proxmox
-    std::optional<int> vmid;
-    std::optional<int> cores;
+    int vmid = 0;
+    int cores = 0;
     QString cpuType;
-    std::optional<Mebibytes> memory;
-    std::optional<Mebibytes> systemDisk;
+    Mebibytes memory;
+    Mebibytes systemDisk;
+    QList<Mebibytes> dataDisks;
+    QMap<QString, Mebibytes> volumes; ///< user volumes, with the size that they ask of their disk
     QMap<QString, QString> labels;
     QMap<QString, QString> taints;
-    QList<TalosPatch> patches;
-    friend bool operator==(const FoundMachine &, const FoundMachine &) = default;
+    QMap<QString, QString> sysctls;
+    QStringList kernelModules;
+    QList<ConfigPart> config; ///< in the order in which they are laid over each other
+
+    [[nodiscard]] MachineRole bestRole() const
+    {
+        return role.value_or(likelyRole.value_or(MachineRole::Worker));
+    }
 };
 
-struct FoundCluster
+/// What holds for a whole cluster.
+enum class Fact {
+    Name,
+    Talos,
+    Kubernetes,
+    Endpoint, ///< its URL
+    Vip,
+    PodSubnet,
+    ServiceSubnet,
+    DnsDomain,
+    Cni,
+    NoKubeProxy,
+    WorkloadsOnControlPlanes,
+    DiskEncryption,
+    Cilium, ///< the version of Castello's own installer
+    Longhorn, ///< what speaks for it
+    Server,
+    Pool,
+    DiskStorage,
+    ImageStorage,
+    Template,
+};
+
+struct Told
 {
-    Castle castle; ///< everything but its machines and their endpoint
-    QString endpoint; ///< host of the Kubernetes API: an address or a name
-    std::optional<IpAddress> vip; ///< that control planes share
-    QList<FoundMachine> machines;
-    QList<LeftBehind> leftBehind;
-    QStringList usedFiles; ///< that others named: patches
-
-    /// The machine with this address, or else with this name; a new one when there is none, so that
-    /// several files can tell of the same.
-    [[nodiscard]] FoundMachine &machineAt(
-        const std::optional<IpAddress> &address, const QString &name);
+    QString text;
+    SourcePlace place;
+    bool wasEncrypted = false;
 };
+
+class FoundCluster
+{
+public:
+    ImportReport report;
+
+    /// Who tells a fact first is right; the report has who says otherwise, and what is unresolved.
+    void tell(Fact fact, const ForeignValue &value);
+    /// The same of a text that was taken from the value.
+    void tell(Fact fact, const ForeignValue &value, const QString &text);
+    [[nodiscard]] Told told(Fact fact) const { return m_facts.value(fact); }
+    /// The value's text; empty, with a note, when it is unresolved.
+    [[nodiscard]] QString resolved(const ForeignValue &value);
+    void leaveOut(const ForeignValue &value, const QString &reason);
+
+    /// The machines of one source. One with the address or name of a machine of an earlier source
+    /// is that machine, and adds what was not said of it.
+    void addMachines(const QList<FoundMachine> &machines);
+    /// From now on no machine is added: a living cluster has said which it has.
+    void closeRoll() { m_isClosed = true; }
+    [[nodiscard]] bool isRollClosed() const { return m_isClosed; }
+    /// Place in machines(); -1 = none.
+    [[nodiscard]] qsizetype indexOf(const FoundMachine &machine) const;
+    [[nodiscard]] const QList<FoundMachine> &machines() const { return m_machines; }
+    void addTo(qsizetype index, const FoundMachine &more);
+
+private:
+    QMap<Fact, Told> m_facts;
+    QList<FoundMachine> m_machines;
+    QMap<IpAddress, qsizetype> m_byAddress;
+    QHash<QString, qsizetype> m_byName;
+    bool m_isClosed = false;
+};
+
+[[nodiscard]] std::unexpected<Error> severalClusters(const QStringList &places);
+[[nodiscard]] std::unexpected<Error> tooManyMachines();
+
+/// By words such as `master` and `cp`, or `worker`.
+[[nodiscard]] std::optional<MachineRole> roleOfName(const QString &name);
 
 } // namespace castello

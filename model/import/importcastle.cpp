@@ -3,12 +3,15 @@
 #include "model/import/importcastle.h"
 
 #include "model/edit/newcastle.h"
-#include "model/import/assembling.h"
-#include "model/import/machineconfigs.h"
-#include "model/import/talhelper.h"
-#include "model/import/terraform.h"
-#include "model/providers/proxmox/proxmoxkind.h"
-#include "model/yaml/yamlreader.h"
+#include "model/import/assembly/assembling.h"
+#include "model/import/filekinds.h"
+#include "model/import/talos/configfacts.h"
+#include "model/import/talos/configparts.h"
+#include "model/import/talos/livingcluster.h"
+#include "model/import/talos/machineconfigs.h"
+#include "model/import/talos/talhelper.h"
+#include "model/import/talos/topf.h"
+#include "model/import/terraform/terraform.h"
 
 #include <algorithm>
 
@@ -18,129 +21,199 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum class FileKind { Talosconfig, Talhelper, MachineConfig, Secrets, Other };
-
-struct YamlFile
+class Importer
 {
-    QString name;
-    QList<YamlValue> documents;
-    FileKind kind = FileKind::Other;
+public:
+    explicit Importer(const ImportSources &sources)
+        : m_sources(sources)
+        , m_files(sources, m_found.report)
+    {
+        for (const ImportNote &note : sources.notes) {
+            note.reason == noInputRemark() ? m_found.report.add(note)
+                                           : m_found.report.addObstacle(note);
+        }
+        for (const QString &name : m_files.named()) {
+            m_sorted.append(sortFile(name, m_files.text(name).value_or(QByteArray())));
+        }
+    }
+
+    Result<ImportedCastle> run()
+    {
+        readLivingCluster(m_sources.living, m_found);
+        const auto read = readStates()
+                              .and_then([this] { return readToolConfig(); })
+                              .and_then([this] { return readTerraformSources(); })
+                              .and_then([this] { return requireUnbroken(); });
+        if (!read) {
+            return std::unexpected(read.error());
+        }
+        readMachineConfigs(
+            ofKind(FileKind::MachineConfig), ofKind(FileKind::Talosconfig), m_files, m_found);
+        tellOfTheRest();
+        if (m_found.machines().isEmpty()) {
+            return noMachine();
+        }
+        if (m_found.machines().size() > kMostImportedMachines) {
+            return tooManyMachines();
+        }
+        for (const FoundMachine &machine : m_found.machines()) {
+            if (machine.config.size() > kMostConfigParts) {
+                return failure(ErrorCode::InvalidInput,
+                    ImportText::tr(
+                        "%1: a machine has more than %2 documents and patches; import fewer")
+                        .arg(machine.place.toString())
+                        .arg(kMostConfigParts));
+            }
+        }
+        const Castle castle = assembleCastle(m_found, m_sources.addedCertificateNames);
+        const QByteArray text = castleText(castle);
+        if (text.size() > kLargestImportedFile) {
+            return failure(ErrorCode::InvalidInput,
+                ImportText::tr(
+                    "The castle would be larger than %1 MiB; import without the largest patches")
+                    .arg(kLargestImportedFile >> 20));
+        }
+        return ImportedCastle {
+            text, m_found.report.notes(), ofKind(FileKind::Talosconfig).value(0).name};
+    }
+
+private:
+    /// That nobody has seen to yet.
+    [[nodiscard]] QList<SortedFile> ofKind(FileKind kind) const
+    {
+        QList<SortedFile> files = m_sorted;
+        files.removeIf([&](const SortedFile &file) {
+            return file.kind != kind
+                || (kind != FileKind::Talosconfig && m_files.isSettled(file.name));
+        });
+        return files;
+    }
+
+    Result<void> readStates()
+    {
+        QStringList withVms;
+        for (const SortedFile &file : ofKind(FileKind::TerraformState)) {
+            const auto hasVms = readTerraformState(file.name, m_files, m_found);
+            if (!hasVms) {
+                return std::unexpected(hasVms.error());
+            }
+            withVms += *hasVms ? QStringList {file.name} : QStringList();
+        }
+        m_state = withVms.value(0);
+        return withVms.size() > 1 ? Result<void>(severalClusters(withVms)) : Result<void>();
+    }
+
+    Result<void> readToolConfig()
+    {
+        const QList<SortedFile> configs = ofKind(FileKind::Talhelper) + ofKind(FileKind::Topf);
+        if (configs.size() > 1) {
+            QStringList names;
+            std::ranges::transform(configs, std::back_inserter(names), &SortedFile::name);
+            return severalClusters(names);
+        }
+        if (configs.isEmpty()) {
+            return {};
+        }
+        const SortedFile &config = configs.first();
+        m_files.settle(config.name);
+        if (config.documents.first()[u"nodes"].value.items().size() > kMostImportedMachines) {
+            return tooManyMachines();
+        }
+        if (config.kind == FileKind::Talhelper) {
+            return readTalhelperConfig(config.name, m_files, m_found);
+        }
+        readTopfConfig(config, m_files, m_found);
+        return {};
+    }
+
+    Result<void> readTerraformSources()
+    {
+        QStringList names;
+        for (const SortedFile &file : ofKind(FileKind::Terraform)) {
+            if (m_state.isEmpty()) {
+                names.append(file.name);
+            } else {
+                m_files.passBy(file.name, ImportText::tr("%1 has every value").arg(m_state));
+            }
+        }
+        return readTerraformProject(names, m_files, m_found);
+    }
+
+    /// A machine's file must not be missing in silence.
+    [[nodiscard]] Result<void> requireUnbroken() const
+    {
+        const QList<SortedFile> broken = ofKind(FileKind::Broken);
+        if (broken.isEmpty()) {
+            return {};
+        }
+        return failure(ErrorCode::InvalidInput,
+            ImportText::tr("%1 cannot be imported: %2")
+                .arg(broken.first().name, broken.first().remark));
+    }
+
+    void tellOfTheRest()
+    {
+        for (const SortedFile &file : std::as_const(m_sorted)) {
+            if (file.kind == FileKind::Secrets) {
+                tellOfSecrets({file.name}, m_found);
+            } else if (m_files.isSettled(file.name)) {
+                continue;
+            } else if (file.kind == FileKind::Schematic) {
+                takeSchematic(file.documents.first(), m_found);
+            } else if (file.remark == noInputRemark() || file.kind == FileKind::Terraform) {
+                m_found.report.passBy(file.name, file.remark);
+            } else {
+                m_found.report.addObstacle(
+                    {ImportNote::Kind::PassedBy, {file.name}, {}, file.remark});
+            }
+        }
+    }
+
+    [[nodiscard]] std::unexpected<Error> noMachine() const
+    {
+        constexpr qsizetype kMostReasons = 20;
+        QString message = m_found.report.obstacles().isEmpty()
+            ? ImportText::tr("There is no machine in these files; name Talos machine configs, a "
+                             "talconfig.yaml or topf.yaml, or a Terraform project or state with "
+                             "VMs of Proxmox VE")
+            : ImportText::tr("No machine could be read:");
+        QList<ImportNote> obstacles = m_found.report.obstacles();
+        if (std::ranges::contains(obstacles, ImportNote::Kind::LeftOut, &ImportNote::kind)) {
+            obstacles.removeIf([](const ImportNote &note) {
+                return note.kind == ImportNote::Kind::PassedBy
+                    && !note.place.source.contains(".tfvars"_L1);
+            });
+        }
+        for (const ImportNote &note : obstacles.mid(0, kMostReasons)) {
+            message += u"\n  "_s + note.toString();
+        }
+        return failure(ErrorCode::InvalidInput, message);
+    }
+
+    const ImportSources &m_sources;
+    FoundCluster m_found;
+    ForeignFiles m_files;
+    QList<SortedFile> m_sorted;
+    QString m_state;
 };
-
-FileKind kindOf(const QList<YamlValue> &documents)
-{
-    const YamlValue first = documents.value(0);
-    return isTalosconfig(first)                             ? FileKind::Talosconfig
-        : isTalhelperConfig(first)                          ? FileKind::Talhelper
-        : first.find(u"certs") && first.find(u"trustdinfo") ? FileKind::Secrets
-        : isMachineConfig(documents)                        ? FileKind::MachineConfig
-                                                            : FileKind::Other;
-}
-
-bool isTerraform(const ForeignFile &file)
-{
-    return file.name.endsWith(".tf"_L1) || file.name.endsWith(".tfvars"_L1);
-}
-
-void readYamlFile(const YamlFile &file, const QList<ForeignFile> &all, FoundCluster &found)
-{
-    switch (file.kind) {
-    case FileKind::Talosconfig:
-        readTalosconfig(file.documents.first(), file.name, found);
-        break;
-    case FileKind::Talhelper:
-        readTalhelperConfig(file.documents.first(), file.name, all, found);
-        break;
-    case FileKind::MachineConfig:
-        readMachineConfig(file.documents, file.name, found);
-        break;
-    case FileKind::Secrets:
-        found.leftBehind.append({file.name,
-            {},
-            u"secrets"_s,
-            ImportText::tr("to keep the cluster's identity, import them into the castle with "
-                           "castello secrets import")});
-        break;
-    case FileKind::Other:
-        break;
-    }
-}
-
-/// A castle gives addresses; where no file says in what network, that is settled by one of them.
-void settleNetwork(FoundCluster &found)
-{
-    const auto machine = std::ranges::find_if(
-        found.machines, [](const FoundMachine &other) { return other.address.has_value(); });
-    if (found.castle.networks.isEmpty() || machine == found.machines.end()) {
-        return;
-    }
-    Network &network = found.castle.networks.first();
-    if (network.cidr == Cidr()) {
-        const bool isIpv6 = machine->address->family() == IpAddress::Family::Ipv6;
-        network.cidr = Cidr::around(*machine->address, isIpv6 ? 64 : 24);
-        found.leftBehind.append({found.castle.name,
-            {},
-            u"networks"_s,
-            ImportText::tr("no file tells the size of the network and its gateway; look at %1")
-                .arg(network.cidr.toString())});
-    }
-}
 
 } // namespace
 
-Result<ImportedCastle> importCastle(const QList<ForeignFile> &files)
+Secret controlPlaneConfigIn(const Secret &text)
 {
-    FoundCluster found;
-    found.castle.versions = usualVersions();
-    QList<YamlFile> read;
-    QList<ForeignFile> terraform;
-    for (const ForeignFile &file : files) {
-        if (isTerraform(file)) {
-            terraform.append(file);
-            continue;
-        }
-        const auto documents = readYamlDocuments(file.text, MergeKeys::Resolved);
-        if (!documents) {
-            return failure(ErrorCode::InvalidInput,
-                ImportText::tr("%1 cannot be imported: line %2: %3")
-                    .arg(file.name)
-                    .arg(documents.error().position.line)
-                    .arg(documents.error().message));
-        }
-        read.append({file.name, *documents, kindOf(*documents)});
+    const QByteArray plain = withPlainEncoding(text.reveal().toByteArray());
+    const SortedFile file = sortFile({}, plain);
+    if (file.kind == FileKind::TerraformState) {
+        return Secret(controlPlaneConfigOfState(plain));
     }
-    // Who knows the machines goes before those who only tell what they are like.
-    if (const auto done = readTerraform(terraform, found); !done) {
-        return std::unexpected(done.error());
-    }
-    std::ranges::stable_sort(read, {}, &YamlFile::kind);
-    for (const YamlFile &file : std::as_const(read)) {
-        readYamlFile(file, files, found);
-    }
-    for (const YamlFile &file : std::as_const(read)) {
-        if (file.kind == FileKind::Other && !found.usedFiles.contains(file.name)) {
-            found.leftBehind.append({file.name,
-                {},
-                u"file"_s,
-                ImportText::tr("nothing in it was understood; a part of a machine config can be "
-                               "named in patches of the castle")});
-        }
-    }
-    if (found.machines.isEmpty()) {
-        return failure(ErrorCode::InvalidInput,
-            ImportText::tr("There is no machine in these files; name Talos machine configs, a "
-                           "talconfig.yaml, or Terraform files with proxmox_vm_qemu"));
-    }
-    if (found.castle.name.isEmpty()) {
-        found.castle.name = u"imported"_s;
-    }
-    for (ProviderSettings &settings : found.castle.providers) {
-        ProxmoxSettings &provider = proxmoxOf(settings);
-        provider.pool = provider.pool.isEmpty() ? found.castle.name : provider.pool;
-    }
-    settleNetwork(found);
-    const Castle castle = assembleCastle(found);
-    return ImportedCastle {castleText(castle), found.leftBehind};
+    const ForeignValue first = file.documents.value(0);
+    const ForeignValue spec = first.value.isScalar() ? first : wrappedText(first);
+    return Secret(spec.text().isEmpty() ? plain : spec.text().toUtf8());
+}
+
+Result<ImportedCastle> importCastle(const ImportSources &sources)
+{
+    return Importer(sources).run();
 }
 
 } // namespace castello

@@ -2,20 +2,23 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "model/import/foreignvalue.h"
+#include "model/import/importsources.h"
 
 namespace castello {
 
 struct ImportedCastle
 {
     QByteArray text; ///< a castle document; what it lacks for a deploy, its diagnostics say
-    QList<LeftBehind> leftBehind;
+    QList<ImportNote> notes;
+    QString talosconfig; ///< the file by which its machines can be asked, if there is one
 };
 
-/// Makes a castle of the files of one cluster: Talos machine configs and a talosconfig, as talosctl
-/// writes them, talhelper's `talconfig.yaml` with its patches, Terraform files for Telmate's
-/// Proxmox provider; any of these together. No secret is taken over. Errors: InvalidInput, naming
-/// file and line, also when there is no machine in them.
-[[nodiscard]] Result<ImportedCastle> importCastle(const QList<ForeignFile> &files);
+/// Makes a castle of what is known of one cluster; docs/importing.md says of what. No secret is
+/// taken over. Errors: InvalidInput, naming file and line, also when there is no machine.
+[[nodiscard]] Result<ImportedCastle> importCastle(const ImportSources &sources);
+
+/// The config of a control plane, which has the cluster's secrets, from a Terraform state or as
+/// Talos serves it; any other text as it is, in plain UTF-8.
+[[nodiscard]] Secret controlPlaneConfigIn(const Secret &text);
 
 } // namespace castello

@@ -98,16 +98,9 @@ bool couldBe(const ObservedVm &vm, const MachineId &machine, const QString &name
 
 std::optional<MachineId> machineNamed(const PlanDraft &draft, const QString &name)
 {
-    const qsizetype dash = name.lastIndexOf(u'-');
-    bool isNumber = false;
-    const int ordinal = QStringView(name).mid(dash + 1).toInt(&isNumber);
-    const Group *group = dash > 0 ? draft.castle.findGroup(QStringView(name).left(dash)) : nullptr;
-    // The way back must give the same text: no `worker-04`, no `worker-+4`.
-    if (group == nullptr || !isNumber || ordinal < 1
-        || name != u"%1-%2"_s.arg(group->key).arg(ordinal)) {
-        return std::nullopt;
-    }
-    return machineId(draft.castleId, group->id, ordinal);
+    return placeNamed(draft.castle, name).transform([&draft](const GroupPlace &place) {
+        return machineId(draft.castleId, place.group->id, place.ordinal);
+    });
 }
 
 QString recordedName(const PlanDraft &draft, const MachineId &machine)
@@ -117,11 +110,20 @@ QString recordedName(const PlanDraft &draft, const MachineId &machine)
 
 MachineRole recordedRole(const PlanDraft &draft, const MachineId &machine)
 {
-    const int ordinal = recordedName(draft, machine).section(u'-', -1).toInt();
-    for (const Group &group : draft.castle.groups) {
-        if (machineId(draft.castleId, group.id, ordinal) == machine) {
-            return group.role;
+    const auto roleAt = [&](int ordinal) -> std::optional<MachineRole> {
+        for (const Group &group : draft.castle.groups) {
+            if (machineId(draft.castleId, group.id, ordinal) == machine) {
+                return group.role;
+            }
         }
+        return std::nullopt;
+    };
+    auto role = roleAt(recordedName(draft, machine).section(u'-', -1).toInt());
+    for (int ordinal = 1; !role && ordinal <= kMaximumGroupCount; ++ordinal) {
+        role = roleAt(ordinal); // a hostname of its own tells no ordinal
+    }
+    if (role) {
+        return *role;
     }
     return draft.isEtcdMember(machine) ? MachineRole::ControlPlane : MachineRole::Worker;
 }

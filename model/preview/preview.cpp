@@ -37,7 +37,7 @@ QString machineItem(const Castle &castle, const QString &name)
 {
     for (const Machine &machine : machinesOf(castle)) {
         if (machine.name == name) {
-            return machinePath(machine.groupKey, name);
+            return machinePath(machine);
         }
     }
     return {};

@@ -5,6 +5,7 @@ target_sources(castello_model PRIVATE
     apprules.cpp
     chartrules.cpp
     clearsecrets.cpp
+    patchsecrets.cpp
     dualstackrules.cpp
     foreignaddressrules.cpp
     identityrules.cpp

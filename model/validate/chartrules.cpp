@@ -4,7 +4,7 @@
 #include "model/generate/flux/fluxcharts.h"
 #include "model/generate/flux/fluxitems.h"
 #include "model/generate/flux/fluxparts.h"
-#include "model/import/patchsecrets.h"
+#include "model/validate/patchsecrets.h"
 #include "model/validate/rules.h"
 
 #include <QRegularExpression>

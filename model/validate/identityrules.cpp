@@ -139,6 +139,44 @@ void checkNames(const Castle &castle, Findings &findings)
     }
 }
 
+void checkHostnames(const Castle &castle, Findings &findings)
+{
+    QSet<QString> seen;
+    for (const Group &group : castle.groups) {
+        for (const auto &[ordinal, difference] : group.overrides.asKeyValueRange()) {
+            const QString &name = difference.hostname;
+            if (name.isEmpty()) {
+                continue;
+            }
+            const QStringList path {u"groups"_s,
+                group.key,
+                u"machines"_s,
+                machineKey(group.key, ordinal),
+                u"hostname"_s};
+            const bool isKeyOfAnother = name != machineKey(group.key, ordinal)
+                && std::ranges::any_of(castle.groups, [&name](const Group &other) {
+                       const int place = name.section(u'-', -1).toInt();
+                       return name == machineKey(other.key, place) && place >= 1
+                           && place <= other.count
+                           && other.overrides.value(place).hostname.isEmpty();
+                   });
+            if (!isDnsLabel(name)) {
+                findings.error("name-form",
+                    path,
+                    Text::tr("“%1” cannot be a hostname").arg(name),
+                    Text::tr("Write small letters, digits and dashes, with a letter or digit at "
+                             "both ends."));
+            } else if (seen.contains(name) || isKeyOfAnother) {
+                findings.error("hostname-duplicate",
+                    path,
+                    Text::tr("Another machine is called “%1”; give this one another hostname")
+                        .arg(name));
+            }
+            seen.insert(name);
+        }
+    }
+}
+
 void checkGroupIds(const Castle &castle, Findings &findings)
 {
     QSet<QString> seen;

@@ -75,11 +75,6 @@ void checkCores(
     }
 }
 
-QString machineName(const Group &group, int ordinal)
-{
-    return u"%1-%2"_s.arg(group.key).arg(ordinal);
-}
-
 } // namespace
 
 void checkControlPlanes(const Castle &castle, Findings &findings)
@@ -161,7 +156,11 @@ void checkHosts(const Castle &castle, Findings &findings)
             if (difference.host) {
                 checkHost(castle,
                     *difference.host,
-                    {u"groups"_s, group.key, u"machines"_s, machineName(group, ordinal), u"host"_s},
+                    {u"groups"_s,
+                        group.key,
+                        u"machines"_s,
+                        machineKey(group.key, ordinal),
+                        u"host"_s},
                     findings);
             }
         }
@@ -176,7 +175,7 @@ void checkSizes(const Castle &castle, Findings &findings)
         checkCores(group.role, group.cores, path + QStringList {u"cores"_s}, findings);
         for (const auto &[ordinal, difference] : group.overrides.asKeyValueRange()) {
             const QStringList machine
-                = path + QStringList {u"machines"_s, machineName(group, ordinal)};
+                = path + QStringList {u"machines"_s, machineKey(group.key, ordinal)};
             checkSize(group.role, difference.memory, difference.systemDisk, machine, findings);
             checkCores(group.role, difference.cores, machine + QStringList {u"cores"_s}, findings);
         }
@@ -244,13 +243,13 @@ void checkOverrides(const Castle &castle, Findings &findings)
         for (const auto &[ordinal, difference] : group.overrides.asKeyValueRange()) {
             if (ordinal > group.count) {
                 findings.warning("override-unused",
-                    {u"groups"_s, group.key, u"machines"_s, machineName(group, ordinal)},
+                    {u"groups"_s, group.key, u"machines"_s, machineKey(group.key, ordinal)},
                     Text::tr("There is no %1: “%2” has %n machine(s)", nullptr, group.count)
-                        .arg(machineName(group, ordinal), group.key),
+                        .arg(machineKey(group.key, ordinal), group.key),
                     {},
                     quickfix::remove(
-                        {u"groups"_s, group.key, u"machines"_s, machineName(group, ordinal)},
-                        Text::tr("Remove %1").arg(machineName(group, ordinal))));
+                        {u"groups"_s, group.key, u"machines"_s, machineKey(group.key, ordinal)},
+                        Text::tr("Remove %1").arg(machineKey(group.key, ordinal))));
             }
         }
     }

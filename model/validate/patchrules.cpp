@@ -225,7 +225,7 @@ void checkPatches(const Castle &castle, Findings &findings)
         for (const auto &[ordinal, machine] : group.overrides.asKeyValueRange()) {
             if (!machine.absent && !machine.patches.isEmpty()) {
                 const QStringList path {
-                    u"groups"_s, group.key, u"machines"_s, u"%1-%2"_s.arg(group.key).arg(ordinal)};
+                    u"groups"_s, group.key, u"machines"_s, machineKey(group.key, ordinal)};
                 checkPatchesOf(castle, group, common + placed(machine.patches, path), repeated);
             }
         }

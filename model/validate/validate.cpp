@@ -22,6 +22,7 @@ void checkProviders(const Castle &castle, Findings &findings)
 constexpr std::array kRules {
     checkNames,
     checkGroupIds,
+    checkHostnames,
     checkGitRemotes,
     checkEmail,
     checkChallenge,

@@ -82,10 +82,12 @@ TextPosition SourceText::positionAt(qsizetype offset) const
 {
     offset = std::clamp(offset, qsizetype(0), m_bytes.size());
     const auto next = std::ranges::upper_bound(m_lineStarts, offset);
-    const qsizetype lineStart = *std::prev(next);
-    const QByteArrayView before = m_bytes.sliced(lineStart, offset - lineStart);
-    return {
-        int(next - m_lineStarts.cbegin()), int(std::ranges::count_if(before, startsCharacter)) + 1};
+    if (m_counted.offset < *std::prev(next) || m_counted.offset > offset) {
+        m_counted = {*std::prev(next), 1};
+    }
+    const QByteArrayView since = m_bytes.sliced(m_counted.offset, offset - m_counted.offset);
+    m_counted = {offset, m_counted.column + int(std::ranges::count_if(since, startsCharacter))};
+    return {int(next - m_lineStarts.cbegin()), m_counted.column};
 }
 
 } // namespace castello

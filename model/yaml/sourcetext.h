@@ -38,6 +38,13 @@ public:
 private:
     QByteArrayView m_bytes;
     QList<qsizetype> m_lineStarts;
+    /// The last position that was asked for, so that a long line is counted once.
+    struct Counted
+    {
+        qsizetype offset = 0;
+        int column = 1;
+    };
+    mutable Counted m_counted;
 };
 
 } // namespace castello

@@ -3,6 +3,7 @@
 #include "model/yaml/yamlreader.h"
 
 #include "model/base/text.h"
+#include "model/yaml/libyamlevents.h"
 #include "model/yaml/sourcetext.h"
 #include "model/yaml/yamlschema.h"
 
@@ -52,9 +53,9 @@ struct Frame
 class Builder final : public YAML::EventHandler
 {
 public:
-    Builder(const SourceText &source, MergeKeys mergeKeys)
+    Builder(const SourceText &source, YamlDialect dialect)
         : m_source(source)
-        , m_mergeKeys(mergeKeys)
+        , m_dialect(dialect)
     { }
 
     [[nodiscard]] QList<YamlValue> takeDocuments() { return std::move(m_documents); }
@@ -109,7 +110,7 @@ private:
     }
 
     const SourceText &m_source;
-    MergeKeys m_mergeKeys;
+    YamlDialect m_dialect;
     std::vector<Frame> m_frames;
     QHash<YAML::anchor_t, Weighed> m_anchors;
     QList<YamlValue> m_documents;
@@ -145,10 +146,14 @@ void Builder::OnNull(const YAML::Mark &mark, YAML::anchor_t anchor)
 void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
 {
     const TextPosition position = positionOf(mark);
-    if (expectsKey()) {
-        refuse(position, Text::tr("An alias cannot be a key; write the key itself"));
-    }
     const auto it = m_anchors.constFind(anchor);
+    if (expectsKey()) {
+        if (m_dialect == YamlDialect::Strict || it == m_anchors.cend() || !it->value.isScalar()) {
+            refuse(position, Text::tr("An alias cannot be a key; write the key itself"));
+        }
+        takeKey(it->value.text(), position);
+        return;
+    }
     if (it == m_anchors.cend()) {
         refuse(position,
             Text::tr("This alias stands inside the value it refers to; write the value out"));
@@ -172,12 +177,15 @@ void Builder::OnScalar(
         place({*std::move(value)}, anchor);
         return;
     }
-    if (value->kind() != YamlValue::Kind::String) {
+    if (value->kind() != YamlValue::Kind::String && m_dialect == YamlDialect::Strict) {
         refuse(position,
             Text::tr("The key “%1” is not text for YAML; put it in quotes: \"%1\"").arg(content));
     }
-    if (content == u"<<" && tag == "?" && m_mergeKeys == MergeKeys::Refused) {
+    if (content == u"<<" && tag == "?" && m_dialect == YamlDialect::Strict) {
         refuse(position, Text::tr("Merging with “<<” is not supported; write the keys out"));
+    }
+    if (anchor != 0) {
+        m_anchors.insert(anchor, {*std::move(value)});
     }
     takeKey(content, position);
 }
@@ -248,7 +256,7 @@ void Builder::closeFrame()
 {
     Frame frame = std::move(m_frames.back());
     m_frames.pop_back();
-    if (m_mergeKeys == MergeKeys::Resolved && frame.result.value.isMapping()) {
+    if (m_dialect == YamlDialect::OfOthers && frame.result.value.isMapping()) {
         frame.result.value = merged(std::move(frame.result.value));
     }
     m_count -= frame.result.count - 1; // counted again, as a whole, by place()
@@ -344,16 +352,40 @@ YamlError explain(const SourceText &source,
                 .arg(QChar(isList ? u']' : u'}'))};
     }
     const qsizetype offset = exception.mark.pos;
+    if (source.from(offset).startsWith("```")) {
+        return {source.positionAt(offset),
+            Text::tr(
+                "This line is Markdown's fence around code; remove it, and the one at the end")};
+    }
+    if (const qsizetype space = source.bytes().indexOf(":\u00A0"); space >= 0 && space < offset) {
+        return {source.positionAt(space + 1),
+            Text::tr("This is a no-break space, as web pages have them; YAML wants a plain one")};
+    }
     return {source.positionAt(offset),
         isIndentedByTab(source, offset)
             ? Text::tr("This line is indented by a tab; YAML wants spaces")
             : Text::tr("This is not valid YAML: %1").arg(QString::fromStdString(exception.msg))};
 }
 
+/// Nothing when libyaml finds the text no YAML either.
+std::optional<std::expected<QList<YamlValue>, YamlError>> readWithLibyaml(
+    const SourceText &source, YamlDialect dialect)
+{
+    Builder builder(source, dialect);
+    try {
+        if (tellLibyamlEvents(source.bytes(), builder)) {
+            return builder.takeDocuments();
+        }
+    } catch (const YamlError &error) {
+        return std::unexpected(error);
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
-    QByteArrayView text, MergeKeys mergeKeys)
+    QByteArrayView text, YamlDialect dialect)
 {
     if (text.size() > kMaximumBytes) {
         return std::unexpected(
@@ -363,7 +395,12 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
     if (const auto flaw = source.findFlaw()) {
         return std::unexpected(YamlError {source.positionAt(flaw->offset), flaw->message});
     }
-    Builder builder(source, mergeKeys);
+    // The Go programs that such files are written for read with a port of libyaml.
+    if (auto read
+        = dialect == YamlDialect::OfOthers ? readWithLibyaml(source, dialect) : std::nullopt) {
+        return *std::move(read);
+    }
+    Builder builder(source, dialect);
     try {
         std::istringstream stream(source.bytes().toByteArray().toStdString());
         YAML::Parser parser(stream);
@@ -372,7 +409,8 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
     } catch (const YamlError &error) {
         return std::unexpected(error);
     } catch (const YAML::Exception &exception) {
-        return std::unexpected(explain(source, exception, builder.openBracket()));
+        return readWithLibyaml(source, dialect)
+            .value_or(std::unexpected(explain(source, exception, builder.openBracket())));
     } catch (const std::exception &exception) {
         return std::unexpected(YamlError {
             {}, Text::tr("The YAML cannot be read: %1").arg(QString::fromUtf8(exception.what()))});

@@ -17,8 +17,9 @@ struct YamlError
     friend bool operator==(const YamlError &, const YamlError &) = default;
 };
 
-/// `<<: *defaults`, which YAML 1.2 no longer has: an error, or the members that are not there yet.
-enum class MergeKeys { Refused, Resolved };
+/// Other tools' files may merge with `<<: *defaults`, which YAML 1.2 no longer has, and have
+/// numbers, booleans and aliases as keys, which become text.
+enum class YamlDialect { Strict, OfOthers };
 
 /// Reads every document of a UTF-8 text (a byte order mark is accepted), strictly: duplicate keys,
 /// keys that are no strings, unknown tags and `<<` are errors; aliases are resolved; plain scalars
@@ -26,7 +27,7 @@ enum class MergeKeys { Refused, Resolved };
 /// levels and aliases that unfold to over a million values are refused. Never throws.
 /// Source of the types: YAML 1.2.2, section 10.3.2.
 [[nodiscard]] std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
-    QByteArrayView text, MergeKeys mergeKeys = MergeKeys::Refused);
+    QByteArrayView text, YamlDialect dialect = YamlDialect::Strict);
 
 /// As above for a text that must hold exactly one document.
 [[nodiscard]] std::expected<YamlValue, YamlError> readYaml(QByteArrayView text);

@@ -63,7 +63,7 @@ void LiveState::setWorld(std::optional<WorldView> world)
     }
 }
 
-void LiveState::setPlan(std::optional<Plan> plan)
+void LiveState::setPlan(std::optional<Plan> plan, const Castle &castle)
 {
     m_plan = std::move(plan);
     m_plannedActions.clear();
@@ -76,6 +76,9 @@ void LiveState::setPlan(std::optional<Plan> plan)
             m_plannedActions.insert(change.id.uuid, change.action);
             paths.insert(
                 change.id.uuid, machinePath(change.name.section(u'-', 0, -2), change.name));
+        }
+        for (const Machine &machine : machinesOf(castle)) {
+            paths.insert(machine.id.uuid, machinePath(machine));
         }
         for (qsizetype place = 0; place < m_plan->steps.size(); ++place) {
             const Step &step = m_plan->steps.at(place);

@@ -84,8 +84,8 @@ public:
 
     /// The world was looked at; nothing = forget what was seen (another provider, another castle).
     void setWorld(std::optional<WorldView> world);
-    /// A new plan; nothing = there is none.
-    void setPlan(std::optional<Plan> plan);
+    /// A new plan, and the castle that it is for; nothing = there is none.
+    void setPlan(std::optional<Plan> plan, const Castle &castle = {});
     /// Nothing = another attempt is made.
     void setPlanFailure(std::optional<PlanFailure> failure);
     /// The castle was edited: what was planned is shown, but not to be run.

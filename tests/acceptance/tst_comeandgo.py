@@ -78,6 +78,10 @@ class ComeAndGo(SampleCase):
             value = line.split(": ")[-1].strip()
             if len(value) > 20:
                 self.assertNotIn(value, bundle)
+        third = self.castle_with_operator("third")
+        told = self.ok(self.keyed("secrets", "import", third, second.parent / "talos" / "secrets.sops.yaml"))
+        self.assertNotIn("in clear", told.out)
+        self.assertEqual(self.ok(self.keyed("secrets", "export", third)).out, exported)
         refused = self.keyed("secrets", "import", second, clear)
         self.assertEqual(refused.code, 1)
         self.assertIn("not overwritten", refused.err)

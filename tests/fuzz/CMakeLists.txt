@@ -52,8 +52,8 @@ castello_add_fuzzer(fuzz_castledocument LIBRARY castello_model INPUTS 3000
     LINK PkgConfig::LibYaml
     SEEDS resources/samples tests/data/styles)
 castello_add_fuzzer(fuzz_yamlreader LIBRARY castello_model INPUTS 25000
-    SOURCES model/yaml/yamlreader.cpp model/yaml/sourcetext.cpp model/yaml/yamlschema.cpp
-    LINK yaml-cpp::yaml-cpp
+    SOURCES model/yaml/yamlreader.cpp model/yaml/sourcetext.cpp model/yaml/yamlschema.cpp model/yaml/libyamlevents.cpp
+    LINK yaml-cpp::yaml-cpp PkgConfig::LibYaml
     SEEDS resources/samples tests/data/styles)
 set(age age.cpp agearmor.cpp ageformat.cpp agekeys.cpp agestream.cpp bech32.cpp)
 list(TRANSFORM age PREPEND backends/secrets/age/)
@@ -72,12 +72,10 @@ castello_add_fuzzer(fuzz_multipart LIBRARY castello_lab_core INPUTS 280000
 castello_add_fuzzer(fuzz_talospatch LIBRARY castello_model INPUTS 45000
     SOURCES model/generate/talos/talospatch.cpp
     SEEDS resources/samples)
-castello_add_fuzzer(fuzz_importcastle LIBRARY castello_model INPUTS 45000
-    SOURCES model/import/assembling.cpp model/import/foreignvalue.cpp model/import/foundcluster.cpp
-        model/import/hcl/hclexpression.cpp model/import/hcl/hclfile.cpp model/import/hcl/hcltoken.cpp
-        model/import/importcastle.cpp model/import/machineconfigs.cpp model/import/remainder.cpp
-        model/import/talhelper.cpp model/import/patchsecrets.cpp model/import/talosparts.cpp
-        model/import/terraform.cpp model/import/terraformvalues.cpp model/import/terraformvm.cpp)
+file(GLOB_RECURSE importers RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/model/import/*.cpp)
+foreach(reader importcastle importterraform importstate importtopf)
+    castello_add_fuzzer(fuzz_${reader} LIBRARY castello_model INPUTS 8000 SOURCES ${importers})
+endforeach()
 castello_add_fuzzer(fuzz_fluxdoctor LIBRARY castello_model INPUTS 5000
     SOURCES model/doctor/fluxchecks.cpp model/doctor/fluxdoctor.cpp model/doctor/fluxneeds.cpp model/doctor/fluxorder.cpp
         model/doctor/fluxunits.cpp model/generate/flux/manifestfolder.cpp)

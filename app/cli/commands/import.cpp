@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
-#include "app/importfiles.h"
+#include "app/cli/opencastle.h"
+#include "app/cli/showimport.h"
 #include "model/base/text.h"
 #include "model/document/castledocument.h"
 
@@ -15,13 +16,16 @@ namespace castello::cli {
 
 using namespace Qt::StringLiterals;
 
-Async<int> importFiles(Arguments arguments, const Console *console, std::stop_token)
+Async<int> importFiles(Arguments arguments, const Console *console, std::stop_token stop)
 {
-    const auto imported = castello::importFiles(arguments.positional);
-    if (!imported) {
-        co_return std::unexpected(imported.error());
+    if (arguments.positional.isEmpty() && arguments.cluster.isEmpty()) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr(
+                "name the files or the folder of a cluster, or a talosconfig with --from-cluster"));
     }
-    auto document = CastleDocument::fromText(imported->text);
+    CASTELLO_CO_TRY(access, openImportAccess(arguments, stop));
+    CASTELLO_CO_TRY(imported, runImport(arguments.positional, arguments.cluster, access, stop));
+    auto document = CastleDocument::fromText(imported.text);
     if (!document.castle()) {
         co_return failure(ErrorCode::Unexpected,
             Text::tr("what was read makes no castle; please report it"),
@@ -41,22 +45,22 @@ Async<int> importFiles(Arguments arguments, const Console *console, std::stop_to
         co_return std::unexpected(saved.error());
     }
     QJsonArray left;
-    for (const LeftBehind &item : imported->leftBehind) {
-        console->note(item.toString());
-        left.append(item.toString());
+    for (const ImportNote &note : std::as_const(imported.notes)) {
+        if (note.kind == ImportNote::Kind::LeftOut || note.kind == ImportNote::Kind::PassedBy) {
+            left.append(note.toString());
+        }
     }
+    showImportNotes(imported.notes, *console);
     console->show(document.diagnostics(), path);
     console->print(Text::tr("Wrote %1 with %n machine(s).",
         nullptr,
         int(std::ranges::fold_left(document.castle()->groups, 0, [](int sum, const Group &group) {
             return sum + machineCount(group);
         }))).arg(path));
-    console->print(left.isEmpty()
-            ? Text::tr("Everything that was read is in it.")
-            : Text::tr("%n thing(s) did not come along; they are listed above.",
-                  nullptr,
-                  int(left.size())));
-    console->printJson({{u"file"_s, path}, {u"leftBehind"_s, left}});
+    console->print(Text::tr("Before a deploy, look at what was assumed and left out."));
+    console->printJson({{u"file"_s, path},
+        {u"leftBehind"_s, left},
+        {u"notes"_s, importNotesToJson(imported.notes)}});
     co_return 0;
 }
 

@@ -7,17 +7,11 @@
 #include "backends/secrets/pki/talosbundle.h"
 #include "model/base/text.h"
 
-#include <QFile>
+#include <QFileInfo>
 
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr qint64 kMaximumBytes = 1024 * 1024;
-
-} // namespace
 
 Async<int> secretsImport(Arguments arguments, const Console *console, std::stop_token stop)
 {
@@ -25,22 +19,34 @@ Async<int> secretsImport(Arguments arguments, const Console *console, std::stop_
     if (!opened) {
         co_return std::unexpected(opened.error());
     }
-    const QString source = arguments.positional.last();
-    QFile file(source);
-    if (!file.open(QIODevice::ReadOnly) || file.size() > kMaximumBytes) {
-        co_return failure(ErrorCode::NotFound,
-            Text::tr("“%1” cannot be read; name a secrets.yaml of talosctl").arg(source));
+    if ((arguments.positional.size() == 2) != arguments.cluster.isEmpty()) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr(
+                "name either the file with the secrets, or a talosconfig with --from-cluster"));
     }
-    const auto bundle = readSecretsYaml(Secret(file.readAll()));
+    const QString source = arguments.positional.value(1, arguments.cluster);
+    CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
+    const ImportAccess access {site->keys, site->addresses};
+    OpenedFile file;
+    if (arguments.cluster.isEmpty()) {
+        CASTELLO_CO_TRY(read, openImportedFile(source, access));
+        file = read;
+    } else {
+        CASTELLO_CO_TRY(config, controlPlaneConfigOf(source, access, stop));
+        file.text = config;
+    }
+    const auto bundle = readSecretsYaml(controlPlaneConfigIn(file.text));
     if (!bundle) {
         co_return std::unexpected(Error(bundle.error()).within(source));
     }
-    CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
     CASTELLO_CO_CHECK(adoptSecrets(site, *bundle, stop));
-    console->print(
-        Text::tr("The castle has the cluster's secrets now, encrypted, in %1. Delete %2, "
-                 "or keep it where nobody else reads it.")
-            .arg(bundlePath(*site), source));
+    console->print(Text::tr("The castle has the cluster's secrets now, encrypted, in %1.")
+            .arg(bundlePath(*site)));
+    if (arguments.cluster.isEmpty() && !file.wasEncrypted && QFileInfo(source).isFile()
+        && !source.startsWith("/dev/"_L1)) {
+        console->print(
+            Text::tr("They are in clear in %1: keep it where nobody else reads it.").arg(source));
+    }
     co_return 0;
 }
 

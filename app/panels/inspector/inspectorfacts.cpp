@@ -84,10 +84,11 @@ QList<InspectorFact> patchFacts(const Castle &castle, const Machine &machine)
     return facts;
 }
 
-QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, const QString &name)
+QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, const QString &path)
 {
     const QList<Machine> machines = machinesOf(castle);
-    const auto it = std::ranges::find(machines, name, &Machine::name);
+    const auto it = std::ranges::find_if(
+        machines, [&path](const Machine &machine) { return machinePath(machine) == path; });
     if (it == machines.cend()) {
         return {};
     }
@@ -172,7 +173,7 @@ QList<InspectorFact> factsOf(const Castle &castle, const LiveState &live, const 
 {
     switch (itemKindAt(path).value_or(ItemKind::Castle)) {
     case ItemKind::Machine:
-        return machineFacts(castle, live, path.section(u'.', 3));
+        return machineFacts(castle, live, path);
     case ItemKind::Host:
         return hostFacts(castle, live, *hostAt(path));
     case ItemKind::Group:

@@ -34,8 +34,7 @@ QHash<QString, QList<OutlineItem>> machineItems(const Castle &castle, const Live
     for (const Machine &machine : machinesOf(castle)) {
         const QString address
             = machine.interfaces.isEmpty() ? QString() : machine.address().toString();
-        OutlineItem made = item(
-            ItemKind::Machine, machinePath(machine.groupKey, machine.name), machine.name, address);
+        OutlineItem made = item(ItemKind::Machine, machinePath(machine), machine.name, address);
         made.role = machine.role;
         made.state = live.stateOf(machine.id);
         byGroup[machine.groupKey].append(made);

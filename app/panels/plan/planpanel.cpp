@@ -192,7 +192,7 @@ void PlanPanel::revealMachine(const QModelIndex &index)
     const auto it = std::ranges::find_if(
         machines, [&machine](const Machine &candidate) { return candidate.id == machine; });
     if (machine && it != machines.cend()) {
-        m_workspace->selection.reveal(machinePath(it->groupKey, it->name));
+        m_workspace->selection.reveal(machinePath(*it));
     }
 }
 

@@ -2,21 +2,38 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/importcommand.h"
 
-#include "app/importfiles.h"
+#include "app/import/importjob.h"
+#include "app/run/enginethread.h"
+#include "app/startup.h"
 #include "app/window/commands/filecommands.h"
+#include "app/window/commands/importpage.h"
 #include "app/window/files/savedcastle.h"
 
-#include <QDialog>
-#include <QDialogButtonBox>
+#include <QCoreApplication>
+#include <QDropEvent>
 #include <QFileDialog>
-#include <QLabel>
-#include <QPlainTextEdit>
-#include <QPushButton>
-#include <QVBoxLayout>
+#include <QMimeData>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kImportMessage = u"importMessage"_s;
+
+QStringList localPathsOf(const QMimeData *data)
+{
+    QStringList paths;
+    for (const QUrl &url : data->urls()) {
+        if (url.isLocalFile()) {
+            paths.append(url.toLocalFile());
+        }
+    }
+    return paths;
+}
+
+} // namespace
 
 ImportCommand::ImportCommand(Workspace *workspace,
     ActionRegistry *actions,
@@ -25,76 +42,138 @@ ImportCommand::ImportCommand(Workspace *workspace,
     QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
+    , m_run(&workspace->run)
     , m_files(files)
     , m_messages(messages)
     , m_window(window)
 {
-    QAction *action = actions->add(u"file.import"_s, tr("&Import…"));
-    describe(
-        action, tr("Makes a castle of Talos machine configs, a talconfig.yaml or Terraform files"));
-    connect(action, &QAction::triggered, this, [this] {
-        m_files->whenSafe([this] { askForFiles(); });
-    });
+    QAction *ofFiles = actions->add(u"file.import"_s, tr("&Import…"));
+    describe(ofFiles,
+        tr("Makes a castle of a cluster's files: machine configs, a talosconfig, talhelper, topf, "
+           "Terraform"));
+    connect(ofFiles, &QAction::triggered, this, [this] { askForPaths(false); });
+    QAction *ofFolder = actions->add(u"file.importFolder"_s, tr("Import a fol&der…"));
+    describe(ofFolder, tr("Makes a castle of all that a cluster's folder holds"));
+    connect(ofFolder, &QAction::triggered, this, [this] { askForPaths(true); });
+    // The engine's thread ends when its jobs have, before this object does.
+    connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { requestStop(); });
+    window->setAcceptDrops(true);
+    QCoreApplication::instance()->installEventFilter(this); // the canvas and editors take drags too
 }
 
-void ImportCommand::askForFiles()
+ImportCommand::~ImportCommand()
 {
-    auto *dialog = new QFileDialog(m_window, tr("Import a cluster: choose all of its files"));
+    requestStop();
+}
+
+bool ImportCommand::eventFilter(QObject *watched, QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop) {
+        return false;
+    }
+    auto *drop = static_cast<QDropEvent *>(event);
+    const auto *widget = qobject_cast<QWidget *>(watched);
+    const QStringList paths = localPathsOf(drop->mimeData());
+    if (widget == nullptr || widget->window() != m_window || paths.isEmpty()) {
+        return false;
+    }
+    drop->setDropAction(Qt::CopyAction); // after a move the file manager would delete them
+    drop->accept();
+    if (type == QEvent::Drop) {
+        QMetaObject::invokeMethod(
+            this, [this, paths] { takeDropped(paths); }, Qt::QueuedConnection);
+    }
+    return true;
+}
+
+void ImportCommand::takeDropped(const QStringList &paths)
+{
+    if (paths.size() == 1 && isCastleFileName(paths.first())) {
+        m_files->openAsking(paths.first());
+    } else {
+        begin(paths);
+    }
+}
+
+void ImportCommand::askForPaths(bool isFolder)
+{
+    auto *dialog = new QFileDialog(m_window,
+        isFolder ? tr("Import a cluster: choose its folder")
+                 : tr("Import a cluster: choose all of its files"));
     dialog->setObjectName(u"importDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFiles);
-    dialog->setNameFilters(
-        {tr("Talos, talhelper and Terraform (*.yaml *.yml *.tf *.tfvars talosconfig)"),
-            tr("All files (*)")});
-    connect(dialog, &QFileDialog::filesSelected, this, &ImportCommand::take);
+    dialog->setFileMode(isFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
+    if (!isFolder) {
+        dialog->setNameFilters(
+            {tr("Talos and Terraform (%1)")
+                    .arg(u"*.yaml *.yml *.json *.tf *.tofu *.tfvars *.tfstate talosconfig"_s),
+                tr("All files (*)")});
+    }
+    connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {
+        begin(paths);
+    });
     dialog->open();
 }
 
-void ImportCommand::take(const QStringList &paths)
+void ImportCommand::requestStop()
 {
-    const auto imported = importFiles(paths);
+    // Over there, because whoever waits is woken by the thread that stops.
+    if (m_run) {
+        m_run->engine().post([source = m_stop]() mutable { source.request_stop(); });
+    }
+}
+
+void ImportCommand::begin(const QStringList &paths, const QString &talosconfig)
+{
+    requestStop();
+    m_stop = std::stop_source();
+    m_messages->post({kImportMessage,
+        Message::Kind::Information,
+        talosconfig.isEmpty() ? tr("Reading the files…") : tr("Asking the machines…"),
+        {{u"stopImport"_s, tr("S&top the import"), [this] {
+              ++m_latest;
+              requestStop();
+          }}}});
+    const ImportAccess access {m_run->keyStore()};
+    m_run->engine().start<ImportedCastle>(
+        [paths, talosconfig, access, stop = m_stop.get_token()] {
+            return runImport(paths, talosconfig, access, stop);
+        },
+        m_run,
+        [self = QPointer(this), number = ++m_latest, paths, talosconfig](
+            const Result<ImportedCastle> &imported) {
+            if (self && self->m_latest == number) {
+                self->showEnd(paths, !talosconfig.isEmpty(), imported);
+            }
+        });
+}
+
+void ImportCommand::showEnd(
+    const QStringList &paths, bool wereMachinesAsked, const Result<ImportedCastle> &imported)
+{
     if (!imported) {
-        m_messages->post({u"importMessage"_s,
+        m_messages->post({kImportMessage,
             Message::Kind::Error,
             tr("Nothing was imported. %1").arg(imported.error().toString()),
             {}});
         return;
     }
-    m_messages->dismiss(u"importMessage"_s);
-    startCastle(&m_workspace->session, imported->text);
-    Q_EMIT m_files->opened();
-    if (!imported->leftBehind.isEmpty()) {
-        showLeftBehind(imported->leftBehind);
-    }
-}
-
-void ImportCommand::showLeftBehind(const QList<LeftBehind> &leftBehind)
-{
-    QStringList lines;
-    for (const LeftBehind &left : leftBehind) {
-        lines.append(left.toString());
-    }
-    auto *dialog = new QDialog(m_window);
-    dialog->setObjectName(u"importReport"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Imported"));
-    auto *layout = new QVBoxLayout(dialog);
-    auto *heading = new QLabel(
-        tr("The castle is drawn. %n thing(s) did not come along:", nullptr, int(lines.size())));
-    heading->setWordWrap(true);
-    auto *list = new QPlainTextEdit(lines.join(u'\n'));
-    list->setAccessibleName(tr("What did not come along"));
-    list->setReadOnly(true);
-    list->setTabChangesFocus(true);
-    auto *buttons = new QDialogButtonBox;
-    QPushButton *close = buttons->addButton(tr("&Close"), QDialogButtonBox::RejectRole);
-    close->setDefault(true);
-    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    layout->addWidget(heading);
-    layout->addWidget(list);
-    layout->addWidget(buttons);
-    dialog->resize(640, 360);
-    dialog->open();
+    m_messages->dismiss(kImportMessage);
+    auto *page = new ImportPage(
+        imported->notes, !wereMachinesAsked && !imported->talosconfig.isEmpty(), m_window);
+    page->setAttribute(Qt::WA_DeleteOnClose);
+    connect(page,
+        &ImportPage::machinesWanted,
+        this,
+        [this, paths, talosconfig = imported->talosconfig] { begin(paths, talosconfig); });
+    connect(page, &QDialog::accepted, this, [this, text = imported->text] {
+        m_files->whenSafe([this, text] {
+            startCastle(&m_workspace->session, text);
+            Q_EMIT m_files->opened();
+        });
+    });
+    page->open();
 }
 
 } // namespace castello

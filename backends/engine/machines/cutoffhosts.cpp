@@ -57,17 +57,12 @@ std::optional<CutOffVm> identify(const Cluster &cluster, const ObservedVm &vm)
         return std::nullopt;
     }
     const QString name = vm.name.isEmpty() ? vm.likelyName : vm.name;
-    for (const Group &group : cluster.castle.groups) {
-        const QString stem = group.key + u'-';
-        const int ordinal = name.startsWith(stem) ? name.sliced(stem.size()).toInt() : 0;
-        if (ordinal > 0 && name == stem + QString::number(ordinal)) {
-            return CutOffVm {0,
-                machineId(cluster.castleId, group.id, ordinal),
-                name,
-                drawnAddress(cluster.castle, group, ordinal)};
-        }
-    }
-    return std::nullopt;
+    return placeNamed(cluster.castle, name).transform([&](const GroupPlace &place) {
+        return CutOffVm {0,
+            machineId(cluster.castleId, place.group->id, place.ordinal),
+            name,
+            drawnAddress(cluster.castle, *place.group, place.ordinal)};
+    });
 }
 
 Async<CutOffVm> askMachine(ClusterPointer cluster, CutOffVm vm, std::stop_token stop)

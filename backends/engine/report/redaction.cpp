@@ -3,8 +3,8 @@
 #include "backends/engine/report/redaction.h"
 
 #include "model/edit/newcastle.h"
-#include "model/import/patchsecrets.h"
 #include "model/validate/clearsecrets.h"
+#include "model/validate/patchsecrets.h"
 
 #include <QDir>
 #include <QJsonArray>

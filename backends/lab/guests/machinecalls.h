@@ -29,6 +29,7 @@ enum class MachineMethod {
     List,
     Logs,
     ReadResource,
+    ReadSensitiveResource,
     Reset,
     ServiceList,
     Version,

@@ -76,6 +76,14 @@ Async<void> makeLabImagesKnown(std::shared_ptr<Site> site, std::stop_token stop)
 
 } // namespace
 
+Async<LabAccess> openLabAccess(std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
+    const LabAccess access {
+        std::make_shared<LabAddressMap>(lab), std::make_shared<LabKeyStore>(lab), {kLoopback}};
+    co_return access;
+}
+
 Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std::stop_token stop)
 {
     for (const ProviderKind *kind : kindsOf(castle)) {

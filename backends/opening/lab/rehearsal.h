@@ -3,6 +3,8 @@
 #pragma once
 
 #include "backends/engine/sitepointer.h"
+#include "backends/http/addressmap.h"
+#include "backends/secrets/keystores/keystore.h"
 #include "model/castle/castle.h"
 
 #include <optional>
@@ -13,5 +15,15 @@ namespace castello {
 /// names. Without a speed it stays as fast as it is. Errors: those of startLab and the lab.
 [[nodiscard]] Async<SitePointer> openRehearsal(
     Castle castle, std::optional<double> speed, std::stop_token stop);
+
+/// What it takes to reach the lab's machines and files without a castle.
+struct LabAccess
+{
+    std::shared_ptr<const AddressMap> addresses;
+    std::shared_ptr<KeyStore> keys;
+    QStringList addedCertificateNames;
+};
+/// Errors: those of connectToLab.
+[[nodiscard]] Async<LabAccess> openLabAccess(std::stop_token stop);
 
 } // namespace castello

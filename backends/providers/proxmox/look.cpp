@@ -56,7 +56,7 @@ void guessNames(const Castle &castle, QList<ObservedVm> &vms)
         const auto group = std::ranges::find_if(castle.groups,
             [vmid](const Group &candidate) { return candidate.proxmox.vmids.contains(vmid); });
         if (vm.name.isEmpty() && group != castle.groups.cend()) {
-            vm.likelyName = u"%1-%2"_s.arg(group->key).arg(vmid - group->proxmox.vmids.first + 1);
+            vm.likelyName = machineName(*group, vmid - group->proxmox.vmids.first + 1);
         }
     }
 }

@@ -7,6 +7,7 @@
 #include "backends/secrets/sops/refusal.h"
 #include "backends/secrets/sops/sopstree.h"
 #include "model/base/text.h"
+#include "model/yaml/yamlreader.h"
 
 #include <algorithm>
 
@@ -86,14 +87,11 @@ Result<void> verifyMac(const OpenFile &file, const QByteArray &expected)
     return {};
 }
 
-Result<OpenFile> openFile(
-    QByteArrayView bytes, const QList<AgeIdentity> &identities, SopsFormat format)
+/// `withMetadata` is the file's first document; `encrypted` what is to be opened, without metadata.
+Result<OpenFile> openTree(
+    const YamlValue &withMetadata, YamlValue encrypted, const QList<AgeIdentity> &identities)
 {
-    auto document = readFormat(bytes, format);
-    if (!document) {
-        return std::unexpected(std::move(document).error());
-    }
-    auto metadata = readMetadata(*document);
+    auto metadata = readMetadata(withMetadata);
     if (!metadata) {
         return std::unexpected(std::move(metadata).error());
     }
@@ -101,14 +99,40 @@ Result<OpenFile> openFile(
     if (!dataKey) {
         return std::unexpected(std::move(dataKey).error());
     }
-    document->remove(kMetadataKey);
-    OpenFile file {std::move(*document), {}, std::move(*metadata), std::move(*dataKey), {}};
+    OpenFile file {std::move(encrypted), {}, std::move(*metadata), std::move(*dataKey), {}};
     auto clear = decryptTree(file.encrypted, file.metadata, file.dataKey, file.ciphertexts);
     if (!clear) {
         return std::unexpected(std::move(clear).error());
     }
     file.document = std::move(clear->document);
     return verifyMac(file, clear->mac).transform([&file] { return std::move(file); });
+}
+
+Result<OpenFile> openFile(
+    QByteArrayView bytes, const QList<AgeIdentity> &identities, SopsFormat format)
+{
+    return readFormat(bytes, format).and_then([&identities](const YamlValue &document) {
+        YamlValue encrypted = document;
+        encrypted.remove(kMetadataKey);
+        return openTree(document, std::move(encrypted), identities);
+    });
+}
+
+/// SOPS keeps a comment in a list as an item, which is no part of the MAC.
+YamlValue withoutComments(const YamlValue &value)
+{
+    YamlValue rest = value.isScalar() ? value
+        : value.isMapping()           ? YamlValue::mapping()
+                                      : YamlValue::sequence();
+    for (const YamlValue &item : value.items()) {
+        if (!item.text().endsWith(",type:comment]"_L1)) {
+            rest.append(withoutComments(item));
+        }
+    }
+    for (const YamlValue::Entry &entry : value.entries()) {
+        rest.appendEntry({entry.key, withoutComments(entry.value), {}});
+    }
+    return rest;
 }
 
 // --- Writing
@@ -213,6 +237,25 @@ Result<YamlValue> decryptSops(
     return openFile(file, identities, format).transform([](const OpenFile &open) {
         return open.document;
     });
+}
+
+Result<QList<YamlValue>> decryptSopsDocuments(
+    QByteArrayView file, const QList<AgeIdentity> &identities)
+{
+    const auto documents = readYamlDocuments(file, YamlDialect::OfOthers);
+    if (!documents) {
+        // Only the line: the reader's own words may quote the text.
+        return refusal(
+            Text::tr("line %1 of the SOPS file is not YAML").arg(documents.error().position.line));
+    }
+    YamlValue all
+        = YamlValue::sequence(); // one MAC is over all, and places in a list are no part of a path
+    for (YamlValue document : *documents) {
+        document.remove(kMetadataKey);
+        all.append(withoutComments(document));
+    }
+    return openTree(documents->value(0), std::move(all), identities)
+        .transform([](const OpenFile &open) { return open.document.items(); });
 }
 
 Result<QByteArray> updateSops(QByteArrayView previous,

@@ -10,7 +10,8 @@
 #include <QDateTime>
 
 /// Files as SOPS reads and writes them, for age recipients.
-/// Not covered: several documents in a file, INI files, other kinds of keys, comments.
+/// Not covered: INI files, other kinds of keys; but for decryptSopsDocuments, several documents in
+/// a file and comments.
 /// Source: SOPS 3.13; checked with files that SOPS wrote and with files that it verified.
 
 namespace castello {
@@ -36,6 +37,10 @@ struct SopsRules
 [[nodiscard]] Result<YamlValue> decryptSops(QByteArrayView file,
     const QList<AgeIdentity> &identities,
     SopsFormat format = SopsFormat::Yaml);
+
+/// The same of a YAML file that a person wrote: all of its documents, without comments.
+[[nodiscard]] Result<QList<YamlValue>> decryptSopsDocuments(
+    QByteArrayView file, const QList<AgeIdentity> &identities);
 
 /// The file for a new content. Keeps the data key and the ciphertext of every value that did not
 /// change; nothing changed = the same bytes. When a recipient goes, everything is encrypted anew

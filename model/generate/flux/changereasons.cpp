@@ -39,7 +39,7 @@ bool gains(const QMap<QString, QByteArray> &first,
 QString fileThatPrunesClaims(const Castle &castle, const QMap<QString, QByteArray> &files)
 {
     const QString file = appsFile(castle);
-    const auto objects = readYamlDocuments(files.value(file), MergeKeys::Resolved);
+    const auto objects = readYamlDocuments(files.value(file), YamlDialect::OfOthers);
     for (const YamlValue &object : objects.value_or(QList<YamlValue>())) {
         const YamlValue *name = object.find(u"metadata", u"name");
         const YamlValue *prunes = object.find(u"spec", u"prune");

@@ -52,7 +52,7 @@ private:
 
 QList<YamlValue> FolderReader::documentsOf(const QString &file)
 {
-    auto documents = readYamlDocuments(m_files.value(file), MergeKeys::Resolved);
+    auto documents = readYamlDocuments(m_files.value(file), YamlDialect::OfOthers);
     if (!documents) {
         const YamlError &error = documents.error();
         content.faults.append(

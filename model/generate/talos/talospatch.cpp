@@ -95,7 +95,7 @@ YamlValue withoutOrders(const YamlValue &patch)
     YamlValue kept = YamlValue::mapping();
     for (const YamlValue::Entry &entry : patch.entries()) {
         if (!deletes(entry.value)) {
-            kept.insert(entry.key, withoutOrders(entry.value));
+            kept.appendEntry({entry.key, withoutOrders(entry.value), {}});
         }
     }
     return kept;

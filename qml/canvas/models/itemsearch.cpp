@@ -17,7 +17,7 @@ QStringList searchItems(const QList<CanvasItem> &items, const Castle &castle, co
     }
     QHash<QString, QStringList> numbers; // of machines, by path
     for (const Machine &machine : machinesOf(castle)) {
-        QStringList &own = numbers[machinePath(machine.groupKey, machine.name)];
+        QStringList &own = numbers[machinePath(machine)];
         own.append(machine.preferredId);
         for (const MachineInterface &interface : machine.interfaces) {
             own.append(interface.address.toString());

@@ -91,7 +91,8 @@ private:
             Machine machine;
             machine.id = it.key();
             machine.name = it->name;
-            machine.groupKey = it->name.section(u'-', 0, -2);
+            machine.ordinal = 0; // it has no place in the castle
+            machine.groupKey = it->name.contains(u'-') ? it->name.section(u'-', 0, -2) : it->name;
             machine.host = it->host;
             machine.preferredId = it->id;
             machine.cores = it->cores;

@@ -131,7 +131,8 @@ void describe(CanvasItem *item,
     const GroupDrawing &group,
     const MachineDrawing &drawing)
 {
-    item->path = machinePath(group.key, drawing.machine.name);
+    item->path = drawing.machine.ordinal > 0 ? machinePath(drawing.machine)
+                                             : machinePath(group.key, drawing.machine.name);
     item->key = item->path;
     item->title = drawing.machine.name;
     const QStringList whereabouts {whereaboutsIn(host), connectionsOf(drawing.machine)};

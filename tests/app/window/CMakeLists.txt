@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_test(tst_accessibility LINK castello_window)
 castello_add_test(tst_castlefiles LINK castello_window)
+castello_add_test(tst_importcommand LINK castello_window)
 castello_add_test(tst_keyboard LINK castello_window Qt6::QuickWidgets)
 castello_add_test(tst_mainwindow LINK castello_window)
 castello_add_test(tst_notices LINK castello_window)

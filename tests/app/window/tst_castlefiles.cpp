@@ -58,7 +58,6 @@ private Q_SLOTS:
     void whatCannotBeSavedCanBeSavedElsewhere();
     void aFileFromTheFinderIsOpenedWithoutLosingWork();
     void anAddedSuffixReplacesNothingUnasked();
-    void aClusterIsImported();
     void workThatACrashLeftIsOffered();
     void anotherFilesWorkIsOfferedOnlyWithThatFile();
 
@@ -172,35 +171,6 @@ void TestCastleFiles::anAddedSuffixReplacesNothingUnasked()
     saveAs(u"prod"_s);
     QVERIFY(m_stage->window->findChild<QMessageBox *>());
     QCOMPARE(test::contentOf(other), "# theirs\n");
-}
-
-void TestCastleFiles::aClusterIsImported()
-{
-    const QString path = m_stage->home.filePath(u"main.tf"_s);
-    QVERIFY(test::writeFile(path,
-        "resource \"proxmox_vm_qemu\" \"worker\" {\n  count = 2\n  args = \"-vga none\"\n"
-        "  ipconfig0 = \"ip=10.0.0.1${count.index}/24,gw=10.0.0.1\"\n}\n"));
-    trigger(u"file.import"_s);
-    auto *dialog = m_stage->window->findChild<QDialog *>(u"importDialog"_s);
-    QVERIFY(dialog);
-    QMetaObject::invokeMethod(dialog, "filesSelected", Q_ARG(QStringList, {path}));
-    dialog->close();
-    const DocumentSession &session = m_stage->window->workspace()->session;
-    QCOMPARE(session.castle().groups.size(), 1);
-    QVERIFY(session.castle().id);
-    auto *report = m_stage->window->findChild<QDialog *>(u"importReport"_s);
-    QVERIFY(report);
-    QVERIFY(report->findChild<QPlainTextEdit *>()->toPlainText().contains(u"worker.args"_s));
-    report->close();
-
-    trigger(u"file.import"_s);
-    for (QDialog *next : m_stage->window->findChildren<QDialog *>(u"importDialog"_s)) {
-        if (next->isVisible()) {
-            QMetaObject::invokeMethod(next, "filesSelected", Q_ARG(QStringList, {path + u'x'}));
-        }
-    }
-    QVERIFY(m_stage->window->findChild<QWidget *>(u"importMessage"_s));
-    QCOMPARE(session.castle().groups.size(), 1); // what is open stays
 }
 
 void TestCastleFiles::aCopyGetsAnIdentityOfItsOwn()

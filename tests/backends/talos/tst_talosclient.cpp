@@ -3,8 +3,7 @@
 #include "backends/secrets/pki/pki.h"
 #include "backends/talos/talosclient.h"
 #include "backends/talos/talospresence.h"
-#include "machine.qpb.h"
-#include "state.qpb.h"
+#include "tests/backends/talos/scriptedreplies.h"
 #include "tests/support/await.h"
 #include "tests/support/loopback.h"
 #include "tests/support/scriptedgrpc.h"
@@ -66,72 +65,6 @@ private:
 };
 
 static const auto kNotBefore = QDateTime::currentDateTimeUtc().addSecs(-60);
-
-template <class Message>
-static QByteArray bytesOf(const Message &message)
-{
-    QProtobufSerializer serializer;
-    return message.serialize(&serializer);
-}
-
-template <class Message>
-static Message messageOf(const QByteArray &bytes)
-{
-    QProtobufSerializer serializer;
-    Message message;
-    message.deserialize(&serializer, bytes);
-    return message;
-}
-
-static GrpcReply versionReply()
-{
-    machine::VersionInfo info;
-    info.setTag(u"v1.13.9"_s);
-    machine::PlatformInfo platform;
-    platform.setName(u"nocloud"_s);
-    machine::Version version;
-    version.setVersion(info);
-    version.setPlatform(platform);
-    machine::VersionResponse response;
-    response.setMessages({version});
-    return {{bytesOf(response)}};
-}
-
-static GrpcReply noAnswer()
-{
-    return {.isSilent = true};
-}
-
-// A resource as Get and as List send it.
-static talosapi::cosi::resource::Resource resourceOf(const QString &id, const QString &yaml)
-{
-    talosapi::cosi::resource::Metadata metadata;
-    metadata.setId_proto(id);
-    talosapi::cosi::resource::Spec spec;
-    spec.setYamlSpec(yaml);
-    talosapi::cosi::resource::Resource resource;
-    resource.setMetadata(metadata);
-    resource.setSpec(spec);
-    return resource;
-}
-
-static GrpcReply getReply(const QString &yaml)
-{
-    talosapi::cosi::resource::GetResponse response;
-    response.setResource(resourceOf(u"x"_s, yaml));
-    return {{bytesOf(response)}};
-}
-
-static GrpcReply listReply(const QList<std::pair<QString, QString>> &resources)
-{
-    GrpcReply reply;
-    for (const auto &[id, yaml] : resources) {
-        talosapi::cosi::resource::ListResponse response;
-        response.setResource(resourceOf(id, yaml));
-        reply.messages.append(bytesOf(response));
-    }
-    return reply;
-}
 
 void TestTalosClient::initTestCase()
 {

@@ -3,26 +3,25 @@
 #include "model/document/castledocument.h"
 #include "model/generate/talos/generatetalos.h"
 #include "model/generate/talos/machineconfig.h"
-#include "model/import/importcastle.h"
 #include "model/providers/proxmox/proxmoxkind.h"
+#include "tests/model/import/imported.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/fakesecrets.h"
 
+#include <QStringEncoder>
 #include <QTest>
 
 #include <algorithm>
 
 using namespace castello;
 using namespace Qt::StringLiterals;
-using test::CastleBuilder;
+using namespace castello::test;
 
 class TestImportCastle : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void takesTheTerraformOfTheArticle();
     void knowsTheExtensionsOfTheArticle();
-    void takesTerraformWithVariables();
     void takesATalhelperConfig();
     void takesOurOwnConfigsBack_data();
     void takesOurOwnConfigsBack();
@@ -33,43 +32,16 @@ private Q_SLOTS:
     void takesThePatchThatIsNamed();
     void terraformAndConfigsTellOfTheSameMachines();
     void takesTheInterfaceThatLeadsToTheMachine();
-    void tellsWhatTerraformWouldKnow();
-    void takesSeveralNetworks();
     void theServerThatNoFileNamesIsNoMachine();
     void theNameOfTheApiStaysGood();
     void refuses_data();
     void refuses();
+    void smallFilesGiveWhatTheySay();
+    void readsFilesAsWindowsSavesThem();
+    void refusesTooManyMachines();
 };
 
 namespace {
-
-/// The castle of an import; the test fails where there is none.
-struct Imported
-{
-    std::optional<Castle> castle;
-    QStringList left;
-    QByteArray text;
-    QString error;
-};
-
-Imported imported(const QList<ForeignFile> &files)
-{
-    const auto result = importCastle(files);
-    if (!result) {
-        return {{}, {}, {}, result.error().toString()};
-    }
-    Imported read {{}, {}, result->text, {}};
-    read.castle = CastleDocument::fromText(result->text).castle();
-    for (const LeftBehind &left : result->leftBehind) {
-        read.left.append(left.toString());
-    }
-    return read;
-}
-
-bool mentions(const QStringList &lines, const QString &word)
-{
-    return std::ranges::any_of(lines, [&word](const QString &line) { return line.contains(word); });
-}
 
 QList<ForeignFile> configsOf(const Castle &castle)
 {
@@ -84,34 +56,6 @@ QList<ForeignFile> configsOf(const Castle &castle)
 
 } // namespace
 
-void TestImportCastle::takesTheTerraformOfTheArticle()
-{
-    const Imported read = imported({{u"providers.tf"_s,
-        R"(resource "proxmox_vm_qemu" "talos_worker" {
-  count       = 3
-  name        = "worker-${count.index + 1}"
-  target_node = "pve"
-  clone       = "talos-template"
-  ipconfig0 = "ip=192.168.1.15${5 + count.index}/24,gw=192.168.1.1"
-  cores   = 4
-  memory  = 8192
-}
-)"}});
-    QVERIFY2(read.castle, read.text);
-    const Castle &castle = *read.castle;
-    QCOMPARE(castle.groups.size(), 1);
-    const Group &worker = castle.groups.first();
-    QCOMPARE(worker.role, MachineRole::Worker);
-    QCOMPARE(worker.count, 3);
-    QCOMPARE(worker.addresses.value(u"lan"_s).toString(), u"192.168.1.155-192.168.1.157"_s);
-    QCOMPARE(worker.cores, 4);
-    QCOMPARE(worker.memory, Mebibytes::fromGibibytes(8));
-    QCOMPARE(worker.hosts, (QList<HostRef> {{u"home"_s, u"pve"_s}}));
-    QCOMPARE(proxmoxOf(castle.providers.value(u"home"_s)).templateVm, u"talos-template"_s);
-    QCOMPARE(castle.networks.value(u"lan"_s).gateway->toString(), u"192.168.1.1"_s);
-    QCOMPARE(read.left, QStringList());
-}
-
 void TestImportCastle::knowsTheExtensionsOfTheArticle()
 {
     const Imported read = imported({{u"worker.yaml"_s,
@@ -122,88 +66,6 @@ void TestImportCastle::knowsTheExtensionsOfTheArticle()
     QVERIFY2(read.castle, qPrintable(read.error));
     QVERIFY(read.castle->components.longhorn); // which is what they were for
     QVERIFY(mentions(read.left, u"gvisor"_s) && !mentions(read.left, u"iscsi-tools"_s));
-}
-
-void TestImportCastle::takesTerraformWithVariables()
-{
-    const Imported read = imported({
-        {u"main.tf"_s,
-            R"(variable "first_vmid" { default = 500 }
-variable "hosts" { type = list(string) }
-locals {
-  machines = {
-    cp-a = { ip = "10.0.0.11", memory = 4096 }
-    cp-b = { ip = "10.0.0.12", memory = 4096 }
-    cp-c = { ip = "10.0.0.14", memory = local.much }
-  }
-  much = 2 * 4096
-}
-provider "proxmox" {
-  pm_api_url          = "https://10.0.0.2:8006/api2/json"
-  pm_api_token_secret = "0b5c0b5c-1111-2222-3333-444455556666"
-}
-resource "proxmox_vm_qemu" "cp" {
-  for_each    = local.machines
-  name        = each.key
-  target_node = var.hosts[0]
-  memory      = each.value.memory
-  cpu_type    = "host"
-  sockets     = 2
-  cores       = 2
-  ipconfig0   = "ip=${each.value.ip}/24,gw=10.0.0.1"
-  args        = "-vga none"
-  network {
-    id     = 0
-    bridge = "vmbr7"
-    tag    = 20
-  }
-  disks {
-    scsi {
-      scsi0 {
-        disk {
-          size    = "64G"
-          storage = "tank"
-        }
-      }
-    }
-  }
-}
-resource "proxmox_vm_qemu" "worker" {
-  count     = 2
-  vmid      = var.first_vmid + count.index
-  name      = "w${count.index}"
-  target_node = var.hosts[count.index]
-  ipconfig0 = "ip=dhcp"
-}
-resource "random_password" "x" {}
-)"},
-        {u"terraform.tfvars"_s, "hosts = [\"alpha\", \"beta\"]\n"},
-    });
-    QVERIFY2(read.castle, read.text);
-    const Castle &castle = *read.castle;
-    QCOMPARE(castle.groups.size(), 2);
-    const Group &controlPlane = castle.groups.first();
-    QCOMPARE(controlPlane.role, MachineRole::ControlPlane);
-    QCOMPARE(machineCount(controlPlane), 3); // .11, .12 and .14: the third place is empty
-    QVERIFY(controlPlane.overrides.value(3).absent);
-    QCOMPARE(controlPlane.overrides.value(4).memory, Mebibytes::fromGibibytes(8));
-    QCOMPARE(controlPlane.cores, 4);
-    QCOMPARE(controlPlane.proxmox.cpuType, u"host"_s);
-    QCOMPARE(controlPlane.systemDisk, Mebibytes::fromGibibytes(64));
-    const ProxmoxSettings home = proxmoxOf(castle.providers.value(u"home"_s));
-    QCOMPARE(home.url, u"https://10.0.0.2:8006"_s);
-    QCOMPARE(home.diskStorage, u"tank"_s);
-    QCOMPARE(home.bridges.value(u"lan"_s), u"vmbr7"_s);
-    QCOMPARE(castle.networks.value(u"lan"_s).vlan, 20);
-    const Group &worker = castle.groups.last();
-    QCOMPARE(worker.count, 2);
-    QCOMPARE(worker.proxmox.vmids, (VmidRange {500, 501}));
-    QCOMPARE(worker.hosts.size(), 2);
-    QVERIFY(mentions(read.left, u"main.tf:13: pm_api_token_secret"_s));
-    QVERIFY(mentions(read.left, u"cp.args"_s));
-    QVERIFY(mentions(read.left, u"random_password.x"_s));
-    QVERIFY(mentions(read.left, u"w0"_s)); // has no address
-    QVERIFY(!read.text.contains("0b5c0b5c") && !read.left.join(u' ').contains(u"0b5c0b5c"_s));
 }
 
 void TestImportCastle::takesATalhelperConfig()
@@ -267,20 +129,22 @@ nodes:
     QCOMPARE(castle.cluster.dnsDomain, u"lab.local"_s);
     QCOMPARE(castle.cluster.podSubnet.toString(), u"10.42.0.0/16"_s);
     QCOMPARE(castle.cluster.serviceSubnet.toString(), u"10.43.0.0/16"_s);
-    QCOMPARE(castle.cluster.patches.size(), 2); // of every group
+    QCOMPARE(castle.cluster.patches.size(), 1);
+    QCOMPARE(castle.cluster.sysctls.keys(), QStringList {u"vm.max_map_count"_s});
     const Network lan = castle.networks.value(u"lan"_s);
     QCOMPARE(lan.cidr.toString(), u"10.1.0.0/24"_s);
     QCOMPARE(lan.mtu, 9000);
     QCOMPARE(castle.groups.size(), 2);
     QCOMPARE(castle.groups.first().patches.size(), 1);
     const Group &worker = castle.groups.last();
-    QCOMPARE(worker.labels, (QMap<QString, QString> {{u"zone"_s, u"cellar"_s}}));
-    QCOMPARE(worker.overrides.value(1).patches.size(), 1); // its own label
+    QVERIFY(worker.labels.isEmpty()); // a machine's own take the place of its role's
+    QCOMPARE(worker.overrides.value(1).patches.size(), 1);
+    QCOMPARE(worker.overrides.value(2).patches.size(), 1);
     QVERIFY(castle.components.longhorn);
-    QVERIFY(mentions(read.left, u"nodes.0.installDisk"_s));
+    QVERIFY(mentions(read.left, u"talconfig.yaml:25: machine.install.disk"_s));
     QVERIFY(mentions(read.left, u"nvidia-container-toolkit"_s));
-    QVERIFY(mentions(read.left, u"nodes.2.machineFiles"_s));
-    QVERIFY(mentions(read.left, u"anna"_s)); // has another name now
+    QVERIFY(mentions(read.left, u"machine.files"_s));
+    QCOMPARE(read.machines().first(), u"anna controlplane 10.1.0.11"_s);
     QVERIFY(!read.text.contains("TOKEN"));
 }
 
@@ -295,7 +159,8 @@ void TestImportCastle::takesOurOwnConfigsBack_data()
     QTest::newRow("v1.14") << u"v1.14.0"_s << u"v1.14"_s << u"v1.37.0"_s;
 }
 
-/// What Castello wrote says nothing that a castle cannot: no patch is needed, nothing stays behind.
+/// What Castello wrote says nothing that a castle cannot: no patch is needed, only secrets stay
+/// behind.
 void TestImportCastle::takesOurOwnConfigsBack()
 {
     QFETCH(QString, talos);
@@ -329,7 +194,8 @@ void TestImportCastle::takesOurOwnConfigsBack()
     QCOMPARE(lan.gateway, original.networks.first().gateway);
     QCOMPARE(lan.dns, original.networks.first().dns);
     QCOMPARE(lan.ntp, original.networks.first().ntp);
-    QCOMPARE(read.left, QStringList());
+    QCOMPARE(read.left.filter(u"castello secrets import"_s), read.left);
+    QVERIFY(!read.left.isEmpty());
 }
 
 void TestImportCastle::takesAProjectOfTalosctl()
@@ -350,7 +216,7 @@ void TestImportCastle::takesAProjectOfTalosctl()
     QCOMPARE(read.castle->groups.first().count, 3);
     QCOMPARE(read.castle->groups.first().role, MachineRole::ControlPlane);
     QCOMPARE(read.castle->groups.last().count, 1);
-    QCOMPARE(read.castle->cluster.endpoint.vip, original.cluster.endpoint.vip);
+    QCOMPARE(read.castle->cluster.endpoint.host(), original.cluster.endpoint.host());
 }
 
 void TestImportCastle::keepsWhatDiffersAsPatches()
@@ -397,10 +263,8 @@ nodes: [{hostname: a, ipAddress: 10.0.0.3, controlPlane: true}]
     QVERIFY2(
         !read.text.contains("HIDDEN") && !read.left.join(u' ').contains(u"HIDDEN"_s), read.text);
     QVERIFY(read.text.contains("proxy.lan") && read.text.contains("extraArgs"));
-    for (const QString &path : {u"cluster.aescbcEncryptionSecret"_s,
-             u"cluster.aggregatorCA.key"_s,
-             u"machine.env.TS_AUTHKEY"_s,
-             u"ExtensionServiceConfig"_s}) {
+    for (const QString &path :
+        {u"secrets import"_s, u"machine.env.TS_AUTHKEY"_s, u"ExtensionServiceConfig"_s}) {
         QVERIFY2(mentions(read.left, path), qPrintable(path));
     }
 }
@@ -422,7 +286,6 @@ nodes: [{<<: *defaults, hostname: a, ipAddress: 10.0.0.3}, {hostname: b, ipAddre
     QCOMPARE(read.castle->cluster.patches.size(), 1);
     QCOMPARE(read.castle->groups.first().patches.size(), 1);
     QVERIFY(read.text.contains("A: global") && read.text.contains("B: controller"));
-    QVERIFY(mentions(read.left, u"talos/talenv.yaml"_s));
 }
 
 void TestImportCastle::terraformAndConfigsTellOfTheSameMachines()
@@ -472,41 +335,7 @@ nodes:
     QCOMPARE(read.castle->networks.size(), 1);
     QCOMPARE(read.castle->networks.first().cidr.toString(), u"192.168.42.0/24"_s);
     QVERIFY(!read.castle->networks.first().mtu);
-    QVERIFY(mentions(read.left, u"nodes.0.networkInterfaces.0"_s));
-}
-
-void TestImportCastle::tellsWhatTerraformWouldKnow()
-{
-    const Imported read = imported({{u"main.tf"_s, R"(variable "size" {}
-resource "proxmox_vm_qemu" "w" {
-  name = format("w-%02d", 7)
-  memory = var.size
-  ipconfig0 = "ip=10.0.0.9/24,gw=10.0.0.1"
-  network { bridge = "vmbr7" }
-}
-)"}});
-    QVERIFY2(read.castle, qPrintable(read.error));
-    QVERIFY(mentions(read.left, u"main.tf:4: w.memory"_s));
-    QVERIFY(mentions(read.left, u"w-07"_s));
-    QCOMPARE(proxmoxOf(read.castle->providers.first()).bridges.value(u"lan"_s), u"vmbr7"_s);
-}
-
-void TestImportCastle::takesSeveralNetworks()
-{
-    const Imported read = imported({{u"main.tf"_s, R"(resource "proxmox_vm_qemu" "cp" {
-  ipconfig0 = "ip=10.0.10.9/24,gw=10.0.10.1"
-}
-resource "proxmox_vm_qemu" "w" {
-  ipconfig0 = "ip=10.0.20.9/24,gw=10.0.20.1"
-}
-)"}});
-    QVERIFY2(read.castle, qPrintable(read.error));
-    QCOMPARE(read.castle->networks.size(), 2);
-    for (const Network &network : read.castle->networks) {
-        QVERIFY(network.gateway && network.cidr.contains(*network.gateway));
-    }
-    QVERIFY(read.castle->groups.first().addresses.firstKey()
-        != read.castle->groups.last().addresses.firstKey());
+    QVERIFY(mentions(read.left, u"talconfig.yaml:7: machine.network.interfaces.0"_s));
 }
 
 void TestImportCastle::theServerThatNoFileNamesIsNoMachine()
@@ -542,10 +371,10 @@ void TestImportCastle::refuses_data()
     QTest::addColumn<QString>("name");
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("says");
-    QTest::newRow("no YAML") << u"a.yaml"_s << QByteArray("a: [") << u"a.yaml"_s;
+    QTest::newRow("no YAML") << u"a.yaml"_s << QByteArray("machine: [") << u"a.yaml"_s;
     QTest::newRow("no Terraform") << u"a.tf"_s << QByteArray("resource {") << u"a.tf"_s;
     QTest::newRow("no machine") << u"a.yaml"_s << QByteArray("a: 1") << u"talconfig.yaml"_s;
-    QTest::newRow("nothing") << u"a.yaml"_s << QByteArray() << u"talconfig.yaml"_s;
+    QTest::newRow("nothing") << u"a.yaml"_s << QByteArray() << u"a.yaml: is empty"_s;
 }
 
 void TestImportCastle::refuses()
@@ -553,9 +382,86 @@ void TestImportCastle::refuses()
     QFETCH(QString, name);
     QFETCH(QByteArray, text);
     QFETCH(QString, says);
-    const auto result = importCastle({{name, text}});
+    const auto result = importCastle({.files = {{name, text}}});
     QVERIFY(!result);
     QVERIFY2(result.error().toString().contains(says), qPrintable(result.error().toString()));
+}
+
+void TestImportCastle::smallFilesGiveWhatTheySay()
+{
+    const auto small
+        = [](const QString &name) { return imported(importSample(u"small/"_s + name)); };
+    Imported read = small(u"01-ipaddress-only.talconfig.yaml"_s);
+    QCOMPARE(read.machines(),
+        (QStringList {u"oak controlplane 192.168.7.40"_s, u"elm worker 192.168.7.41"_s}));
+    QCOMPARE(read.castle->cluster.endpoint.host(), u"192.168.7.40"_s);
+    QCOMPARE(read.errors, QStringList());
+
+    read = small(u"02-anchor-before-block.talconfig.yaml"_s);
+    QVERIFY2(read.castle, qPrintable(read.error));
+    QCOMPARE(read.castle->cluster.sysctls.value(u"vm.nr_hugepages"_s), u"1024"_s);
+
+    read = small(u"03-network-without-address.tf"_s);
+    QCOMPARE(read.castle->networks.first().cidr.toString(), u"192.168.1.0/24"_s);
+    QCOMPARE(read.errors, QStringList());
+
+    read = small(u"05-encrypted-machine-config.yaml"_s);
+    QVERIFY2(read.castle && !read.text.contains("sops:") && !read.text.contains("ENC["), read.text);
+    CASTELLO_MENTIONS(read.left, "secrets import");
+
+    read = small(u"06-count-without-value.tf"_s);
+    CASTELLO_MENTIONS(QStringList {read.error},
+        "tf:5: proxmox_vm_qemu.cp: count = var.n: no file gives var.n a value; name the .tfvars");
+
+    read = small(u"07-ephemeral-larger-than-disk.talconfig.yaml"_s);
+    QVERIFY2(read.castle && !read.text.contains("VolumeConfig"), read.text);
+    CASTELLO_MENTIONS(read.left, "talconfig.yaml:17: VolumeConfig EPHEMERAL.provisioning");
+
+    read = small(u"08-escaped-dollar.talconfig.yaml"_s);
+    QCOMPARE(read.castle->cluster.patches.size(), 1);
+    QCOMPARE(*read.castle->cluster.patches.first().documents.first().find(
+                 u"cluster", u"apiServer", u"admissionControl"),
+        YamlValue::mapping({{u"$patch"_s, u"delete"_s}}));
+
+    read = small(u"09-card-names.talconfig.yaml"_s);
+    QVERIFY2(!read.text.contains("wan") && !read.text.contains("02:00"), read.text);
+    QCOMPARE(read.castle->cluster.endpoint.vip->toString(), u"192.168.7.20"_s);
+    QCOMPARE(read.errors, QStringList());
+
+    const auto ofProxmox = CastleDocument::fromText(
+        importSample(u"small/10-address-of-proxmox.castle.yaml"_s).first().text);
+    QVERIFY(
+        std::ranges::contains(ofProxmox.diagnostics(), u"address-duplicate"_s, &Diagnostic::rule));
+}
+
+void TestImportCastle::readsFilesAsWindowsSavesThem()
+{
+    for (const QString &sample :
+        {u"talhelper"_s, u"topf"_s, u"layers"_s, u"bpg"_s, u"shown.json"_s}) {
+        const QByteArray clean = imported(importSample(sample)).text;
+        QVERIFY(!clean.isEmpty());
+        for (const auto encoding : {QStringConverter::Utf8, QStringConverter::Utf16LE}) {
+            QList<ForeignFile> files = importSample(sample);
+            for (ForeignFile &file : files) {
+                file.text = QStringEncoder(encoding, QStringConverter::Flag::WriteBom)(
+                    QString::fromUtf8(file.text).replace(u'\n', u"\r\n"_s));
+            }
+            QCOMPARE(imported(files).text, clean);
+        }
+    }
+}
+
+void TestImportCastle::refusesTooManyMachines()
+{
+    CASTELLO_MENTIONS(QStringList {imported(
+                          {{u"talconfig.yaml"_s,
+                              "clusterName: a\nnodes:\n" + "- {hostname: a}\n"_ba.repeated(5001)}})
+                              .error},
+        "more than 5000 machines");
+    CASTELLO_MENTIONS(QStringList {imported(
+                          {{u"a.tf"_s, "resource \"proxmox_vm_qemu\" \"a\" {\n count = 5001\n}\n"}})
+                              .error},
+        "more than 5000 machines");
 }
 
 QTEST_GUILESS_MAIN(TestImportCastle)

@@ -34,7 +34,7 @@ private Q_SLOTS:
                         castle, machine, *TalosContract::find(u"v1.14"), fakeSecrets())
                         ->content});
             }
-            QCOMPARE(CastleDocument::fromText(importCastle(files).value().text)
+            QCOMPARE(CastleDocument::fromText(importCastle({.files = files}).value().text)
                          .castle()
                          ->cluster.workloadsOnControlPlanes,
                 runsThem);
@@ -44,12 +44,12 @@ private Q_SLOTS:
     void noOldCardSurvives()
     {
         const QByteArray text = importCastle(
-            {{u"talconfig.yaml"_s,
-                "clusterName: a\nendpoint: https://10.1.1.9:6443\nnodes:\n"
-                "- hostname: a\n  ipAddress: 10.1.1.10\n  controlPlane: true\n  patches:\n"
-                "  - {kind: LinkAliasConfig, name: uplink, selector: {match: 'true'}}\n"
-                "  - {kind: LinkConfig, name: uplink, addresses: [{address: 10.1.1.10/24}]}\n"
-                "  - {kind: Layer2VIPConfig, name: 10.1.1.9, link: uplink}\n"}})
+            {.files = {{u"talconfig.yaml"_s,
+                 "clusterName: a\nendpoint: https://10.1.1.9:6443\nnodes:\n"
+                 "- hostname: a\n  ipAddress: 10.1.1.10\n  controlPlane: true\n  patches:\n"
+                 "  - {kind: LinkAliasConfig, name: uplink, selector: {match: 'true'}}\n"
+                 "  - {kind: LinkConfig, name: uplink, addresses: [{address: 10.1.1.10/24}]}\n"
+                 "  - {kind: Layer2VIPConfig, name: 10.1.1.9, link: uplink}\n"}}})
                                     .value()
                                     .text;
         QVERIFY(!text.contains("uplink"));

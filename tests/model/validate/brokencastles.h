@@ -44,6 +44,18 @@ inline QList<BrokenCastle> brokenCastles()
         u"name-form"_s,
         u"cluster.dnsDomain = 'a b'"_s,
         u"cluster.dnsDomain"_s);
+    row("a hostname with capitals",
+        u"name-form"_s,
+        u"groups.worker.machines = {worker-1: {hostname: Oak}}"_s,
+        u"groups.worker.machines.worker-1.hostname"_s);
+    row("two machines of one hostname",
+        u"hostname-duplicate"_s,
+        u"groups.worker.machines = {worker-1: {hostname: oak}, worker-2: {hostname: oak}}"_s,
+        u"groups.worker.machines.worker-2.hostname"_s);
+    row("the name that another machine has by its group",
+        u"hostname-duplicate"_s,
+        u"groups.worker.machines = {worker-1: {hostname: controlplane-2}}"_s,
+        u"groups.worker.machines.worker-1.hostname"_s);
     row("two groups of one id",
         u"group-id-duplicate"_s,
         u"groups.worker.id = controlplane"_s,

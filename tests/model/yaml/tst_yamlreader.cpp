@@ -46,6 +46,7 @@ class TestYamlReader : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void resolvesMergeKeysWhenAsked();
+    void readsOthersAsGoDoes();
     void reads_data();
     void reads();
     void refuses_data();
@@ -59,6 +60,14 @@ private Q_SLOTS:
     void survivesNastyTexts();
 };
 
+void TestYamlReader::readsOthersAsGoDoes()
+{
+    const auto documents
+        = readYamlDocuments("&k a: 'line\n\n  '\n80: {*k : 1}\n", YamlDialect::OfOthers);
+    QVERIFY(documents);
+    QCOMPARE(describe(documents->first()), u"{a: \"line\n\", 80: {a: int:1}}"_s);
+}
+
 void TestYamlReader::reads_data()
 {
     QTest::addColumn<QByteArray>("text");
@@ -66,6 +75,9 @@ void TestYamlReader::reads_data()
     const auto row = [](const char *name, const QByteArray &text, const QString &expected) {
         QTest::newRow(name) << text << expected;
     };
+    row("an anchor before a block text in a list",
+        "- &x |-\n  à: b\n- !!str |-\n  c: d\n- *x\n- [~, 1, '1']\n",
+        uR"(["à: b", "c: d", "à: b", [null, int:1, "1"]])"_s);
     row("booleans of 1.2", "[true, False, TRUE]", u"[bool:true, bool:false, bool:true]"_s);
     row("booleans of 1.1 are text", "[yes, on, Off, n, y]", uR"(["yes", "on", "Off", "n", "y"])"_s);
     row("nulls", "[~, null, NULL, Null, nUll, '']", uR"([null, null, null, null, "nUll", ""])"_s);
@@ -168,6 +180,8 @@ void TestYamlReader::refuses_data()
         1,
         u"UTF-8"_s);
     row("a lone carriage return", "a: 1\rb: 2", 1, 5, u"carriage return"_s);
+    row("a code fence", "```yaml\na: 1\n```\n", 1, 1, u"Markdown"_s);
+    row("a no-break space", "a:\u00A0b\nc: d\n", 1, 3, u"no-break"_s);
     row("a tab for indentation", "a:\n\tb: 1\n", 2, 3, u"tab"_s);
 }
 
@@ -284,7 +298,7 @@ void TestYamlReader::resolvesMergeKeysWhenAsked()
 {
     const QByteArray text = "- &a {x: 1, y: 2}\n- &b {y: 3, z: 4}\n- {<<: [*a, *b], x: 9}\n";
     QVERIFY(!readYamlDocuments(text));
-    const auto documents = readYamlDocuments(text, MergeKeys::Resolved);
+    const auto documents = readYamlDocuments(text, YamlDialect::OfOthers);
     QVERIFY(documents);
     QCOMPARE(documents->first().items().last(),
         YamlValue::mapping(

@@ -22,6 +22,12 @@ void fill(resourcewire::Resource &to, const TalosResource &resource)
     to.mutable_spec()->set_yaml_spec(emitYaml(resource.spec, {.indent = 4}).toStdString());
 }
 
+MachineMethod methodFor(const std::string &type)
+{
+    return isSensitiveType(QString::fromStdString(type)) ? MachineMethod::ReadSensitiveResource
+                                                         : MachineMethod::ReadResource;
+}
+
 constexpr const char *kDefinitions = "ResourceDefinitions.meta.cosi.dev";
 
 void listDefinitions(grpc::ServerWriter<resourcewire::ListResponse> *writer)
@@ -47,7 +53,7 @@ grpc::Status StateService::Get(grpc::ServerContext *context,
     resourcewire::GetResponse *response)
 {
     const auto answer = m_access.call(
-        *context, MachineMethod::ReadResource, [&](GuestPark &park, const TalosMachine &machine) {
+        *context, methodFor(request->type()), [&](GuestPark &park, const TalosMachine &machine) {
             return findResource({park, machine},
                 QString::fromStdString(request->namespace_()),
                 QString::fromStdString(request->type()),
@@ -66,7 +72,7 @@ grpc::Status StateService::List(grpc::ServerContext *context,
         return grpc::Status::OK;
     }
     const auto answer = m_access.call(
-        *context, MachineMethod::ReadResource, [&](GuestPark &park, const TalosMachine &machine) {
+        *context, methodFor(request->type()), [&](GuestPark &park, const TalosMachine &machine) {
             return listResources({park, machine},
                 QString::fromStdString(request->namespace_()),
                 QString::fromStdString(request->type()));

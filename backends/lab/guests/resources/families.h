@@ -15,6 +15,9 @@ namespace castello::lab {
 
 [[nodiscard]] QList<TalosResource> machineStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> systemInformations(const ResourceView &view);
+[[nodiscard]] QList<TalosResource> processors(const ResourceView &view);
+[[nodiscard]] QList<TalosResource> memoryModules(const ResourceView &view);
+[[nodiscard]] QList<TalosResource> machineConfigs(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> timeStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> serviceStates(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> staticPodStatuses(const ResourceView &view);
@@ -23,6 +26,7 @@ namespace castello::lab {
 [[nodiscard]] QList<TalosResource> linkStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> hostnameStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> currentAddresses(const ResourceView &view);
+[[nodiscard]] QList<TalosResource> routeStatuses(const ResourceView &view);
 
 [[nodiscard]] QList<TalosResource> members(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> etcdMembers(const ResourceView &view);

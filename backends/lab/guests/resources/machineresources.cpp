@@ -61,6 +61,48 @@ QList<TalosResource> systemInformations(const ResourceView &view)
             {u"uuid"_s, view.machine.hardware().smbiosUuid.toString(QUuid::WithoutBraces)}})}};
 }
 
+QList<TalosResource> processors(const ResourceView &view)
+{
+    const int cores = view.machine.hardware().cores;
+    return {{u"hardware"_s,
+        u"Processors.hardware.talos.dev"_s,
+        u"CPU-0"_s,
+        YamlValue::mapping({{u"socket"_s, u"CPU 0"_s},
+            {u"manufacturer"_s, u"QEMU"_s},
+            {u"coreCount"_s, cores},
+            {u"coreEnabled"_s, cores},
+            {u"threadCount"_s, cores}})}};
+}
+
+/// QEMU tells memory as modules of 16 GiB at most. Source: QEMU hw/smbios/smbios.c.
+QList<TalosResource> memoryModules(const ResourceView &view)
+{
+    constexpr qint64 kLargestModule = 16 * 1024;
+    QList<TalosResource> list;
+    for (qint64 left = view.machine.hardware().memory.count; left > 0; left -= kLargestModule) {
+        list.append({u"hardware"_s,
+            u"MemoryModules.hardware.talos.dev"_s,
+            u"DIMM-%1"_s.arg(list.size()),
+            YamlValue::mapping({{u"sizeMiB"_s, std::min(left, kLargestModule)},
+                {u"deviceLocator"_s, u"DIMM %1"_s.arg(list.size())},
+                {u"manufacturer"_s, u"QEMU"_s}})});
+    }
+    return list;
+}
+
+/// The spec is a text. Source: Talos v1.14 pkg/machinery/resources/config/machine_config.go.
+QList<TalosResource> machineConfigs(const ResourceView &view)
+{
+    const auto &config = view.machine.disk().config;
+    if (!config) {
+        return {};
+    }
+    return {{u"config"_s,
+        u"MachineConfigs.config.talos.dev"_s,
+        u"v1alpha1"_s,
+        QString::fromUtf8(config->text.reveal())}};
+}
+
 QList<TalosResource> timeStatuses(const ResourceView &view)
 {
     const bool isSynced = view.machine.stage() == TalosMachine::Stage::Running

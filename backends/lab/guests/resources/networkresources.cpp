@@ -38,6 +38,24 @@ QList<TalosResource> hostnameStatuses(const ResourceView &view)
             {{u"hostname"_s, view.machine.hostname()}, {u"domainname"_s, QString()}})}};
 }
 
+/// Of all routes only the default one is played.
+QList<TalosResource> routeStatuses(const ResourceView &view)
+{
+    const auto gateway = view.machine.hardware().interfaces.value(0).gateway;
+    if (!gateway) {
+        return {};
+    }
+    return {{u"network"_s,
+        u"RouteStatuses.net.talos.dev"_s,
+        u"inet4/%1//1024"_s.arg(gateway->toString()),
+        YamlValue::mapping({{u"family"_s, u"inet4"_s},
+            {u"dst"_s, QString()},
+            {u"gateway"_s, gateway->toString()},
+            {u"outLinkName"_s, u"eth0"_s},
+            {u"table"_s, u"main"_s},
+            {u"priority"_s, 1024}})}};
+}
+
 QList<TalosResource> currentAddresses(const ResourceView &view)
 {
     auto addresses = YamlValue::sequence();

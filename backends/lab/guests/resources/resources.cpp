@@ -24,6 +24,9 @@ const QMap<QString, Provider> &providers()
         {u"VolumeStatuses.block.talos.dev"_s, volumeStatuses},
         {u"MachineStatuses.runtime.talos.dev"_s, machineStatuses},
         {u"SystemInformations.hardware.talos.dev"_s, systemInformations},
+        {u"Processors.hardware.talos.dev"_s, processors},
+        {u"MemoryModules.hardware.talos.dev"_s, memoryModules},
+        {u"MachineConfigs.config.talos.dev"_s, machineConfigs},
         {u"TimeStatuses.v1alpha1.talos.dev"_s, timeStatuses},
         {u"Services.v1alpha1.talos.dev"_s, serviceStates},
         {u"StaticPodStatuses.kubernetes.talos.dev"_s, staticPodStatuses},
@@ -31,6 +34,7 @@ const QMap<QString, Provider> &providers()
         {u"LinkStatuses.net.talos.dev"_s, linkStatuses},
         {u"HostnameStatuses.net.talos.dev"_s, hostnameStatuses},
         {u"NodeAddresses.net.talos.dev"_s, currentAddresses},
+        {u"RouteStatuses.net.talos.dev"_s, routeStatuses},
         {u"Members.cluster.talos.dev"_s, members},
         {u"EtcdMembers.etcd.talos.dev"_s, etcdMembers},
         {u"NodeStatuses.kubernetes.talos.dev"_s, kubernetesStatuses},
@@ -69,9 +73,15 @@ CallResult<TalosResource> findResource(
     return *found;
 }
 
+bool isSensitiveType(const QString &type)
+{
+    return type == u"MachineConfigs.config.talos.dev";
+}
+
 QMap<QString, QString> resourceTypes()
 {
     static const QMap<QString, QString> byGroup {{u"cluster"_s, u"cluster"_s},
+        {u"config"_s, u"config"_s},
         {u"etcd"_s, u"etcd"_s},
         {u"hardware"_s, u"hardware"_s},
         {u"kubernetes"_s, u"k8s"_s},

@@ -39,6 +39,9 @@ struct ResourceView
 [[nodiscard]] CallResult<TalosResource> findResource(
     const ResourceView &view, const QString &namespaceName, const QString &type, const QString &id);
 
+/// Whether only `os:admin` may read it. Source: Talos v1.14 internal/app/resources/access.go.
+[[nodiscard]] bool isSensitiveType(const QString &type);
+
 /// Each type that the lab plays → its namespace.
 [[nodiscard]] QMap<QString, QString> resourceTypes();
 

@@ -1,0 +1,2 @@
+machine:
+  env: {GPU: "yes"}

@@ -1,0 +1,13 @@
+apiVersion: v1alpha1
+kind: HostnameConfig
+auto: off
+hostname: box
+---
+apiVersion: v1alpha1
+kind: BondConfig
+name: bond0
+links: [eth0, eth1]
+addresses:
+  - address: 10.3.0.21/24
+routes:
+  - gateway: 10.3.0.1

@@ -1,0 +1,5 @@
+machine:
+  env:
+    ZONE: ${ZONE:-cellar}
+    PRICE: $$5
+    OWNER: ${OWNER}

@@ -1,0 +1,6 @@
+machine:
+  kernel:
+    modules:
+    {{- range .Node.Data.modules }}
+      - name: {{ . }}
+    {{- end }}

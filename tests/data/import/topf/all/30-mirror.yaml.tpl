@@ -1,0 +1,3 @@
+machine:
+  env:
+    MIRROR: {{ env "MIRROR" }}

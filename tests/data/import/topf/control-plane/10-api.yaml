@@ -1,0 +1,3 @@
+cluster:
+  apiServer:
+    extraArgs: {v: "4"}

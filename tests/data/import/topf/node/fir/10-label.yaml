@@ -1,0 +1,2 @@
+machine:
+  nodeLabels: {disk: ssd}
