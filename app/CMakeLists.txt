@@ -12,10 +12,12 @@ target_sources(castello_app PRIVATE
     cli/commands/etcd.cpp
     cli/commands/generate.cpp
     cli/commands/gitops.cpp
+    cli/commands/health.cpp
     cli/commands/import.cpp
     cli/commands/keys.cpp
     cli/commands/kubeconfig.cpp
     cli/commands/lab.cpp
+    cli/commands/operate.cpp
     cli/commands/plan.cpp
     cli/commands/rehearse.cpp
     cli/commands/report.cpp
@@ -30,6 +32,7 @@ target_sources(castello_app PRIVATE
     cli/savedplan.cpp
     cli/secretinput.cpp
     cli/showdoctor.cpp
+    cli/showhealth.cpp
     cli/showimport.cpp
     cli/showplan.cpp
     cli/showstatus.cpp

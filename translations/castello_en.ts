@@ -715,6 +715,102 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror (cluster.registryMirrors).</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>The registry has no image of this name and tag.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the image where it is written, in the castle or in Git, or push it to the registry.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The registry refuses the image: it is private, or its name is wrong.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the name; a private image needs a login (sources) or an imagePullSecret.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The container was killed because it ran out of memory.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raise its memory limit, or give the machine more memory.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The container needs a Secret or ConfigMap that is not there, or may not run as its user.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add what the message names to the workloads repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The container exits right after it starts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log of its previous run (“castello logs --previous”) says why; mend its settings or its image.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pod waits for a volume that nobody provides.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the claim names a storage class that exists, and that Longhorn is healthy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machine has room for the pod, or those that have are cordoned or tainted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lower its requests, uncordon a machine, or add a worker.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pod Security forbids these pods in their namespace.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let them ask for less, or make the namespace privileged (privileged: true in a chart).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Git server refuses the cluster&apos;s key, or shows another key of its own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Register the key that “castello deploy-key” prints at the repository, then deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster does not reach the Git repository or its branch.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the Git server is up, and that the machines&apos; DNS and gateway lead there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What stands in Git cannot be applied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What Flux applied did not become ready in time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend the workload that the message names, then run “castello flux reconcile”.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::DifferenceView</name>
@@ -10659,6 +10755,901 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
             <numerusform>%n more, which --json names</numerusform>
             <numerusform>%n more, which --json names</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Volumes without any replica: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volumes with fewer replicas: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a pod until one starts elsewhere: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With fewer replicas: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What ran there is not known.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No application has a pod there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Needs attention no longer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes in Git do not reach the cluster through it; what runs goes on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Somebody suspended it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it: “castello flux resume”, or in the Run menu.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux cannot bring it about.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend what the message names, then run “castello flux reconcile”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that its names lead to the castle, or that the DNS token is valid; its events say what was refused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Browsers and programs refuse %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate has expired: it could not be renewed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its renewal has been due for more than a day.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>It expires in %n day(s).</source>
+        <translation>
+            <numerusform>It expires in %n day.</numerusform>
+            <numerusform>It expires in %n days.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) left</source>
+        <translation>
+            <numerusform>%n day left</numerusform>
+            <numerusform>%n days left</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No certificate is issued.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Progressing</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Suspended</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>under 1 min</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>first seen now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <comment>age</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <comment>age</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <comment>age in days</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <comment>age</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Likely cause: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remedy: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Message: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing of this castle is deployed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) need attention, first: %1 %2 (%3).</source>
+        <translation>
+            <numerusform>%n thing needs attention: %1 %2 (%3).</numerusform>
+            <numerusform>%n things need attention, first: %1 %2 (%3).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing needs attention; %n thing(s) are progressing.</source>
+        <translation>
+            <numerusform>Nothing needs attention; %n thing is progressing.</numerusform>
+            <numerusform>Nothing needs attention; %n things are progressing.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Everything is healthy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everything has been healthy for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server has lost its power or its network, or this computer has no way there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the server is on, and that this computer is on its network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its server answers, and does not tell what is there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its hosts and VMs are not seen, and nothing can be deployed there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has lost its power or its network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch it on, or look at its cables; the VMs start with it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Down with it: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its provider does not tell how it is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend the provider first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its machines run on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host is cut off from the other hosts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the hosts reach each other again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its machines run on, and their VMs cannot be changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not run as it should.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its log says why; the kernel&apos;s log says what it waits for.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its host %1 is offline.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring the host back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its VM was deleted, or is no longer marked as the castle&apos;s.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Look at the plan: a deploy makes it anew, or says what is in the way.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Neither the machine nor its provider answers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VM runs, and Talos does not answer: it starts, hangs, or has lost its network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open its console; if it hangs, restart it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its kubelet does not reach the Kubernetes API, or the network of the pods is not up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The kubelet&apos;s log says which; right after a start, wait a minute.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its memory is nearly used up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“castello top” shows which pods take it; limit them, or give the group more memory.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The kubelet evicts pods, and no new ones are scheduled there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes has it as Ready, and its Talos API does not answer this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let this computer reach its port 50000; if it has just hung, open its console.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its services and logs are not seen, and its config cannot be changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos runs, and Kubernetes has no node of this name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait if it has just started; else the kubelet&apos;s log says why, and a restart registers it anew.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pod is scheduled there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It was cordoned.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uncordon it when the work on it is done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing runs on it; see its host for what that means.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd lacks this member&apos;s vote.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pod starts on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot attach volumes on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does without it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd does not answer on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring that control plane back before another one is restarted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring the control planes back; only if they are lost for good, run “castello recover”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has no quorum.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend etcd first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No API server runs, or the endpoint does not lead to one from here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log of kube-apiserver on a control plane says which.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pod is started or moved. Workloads, volumes and Flux are not seen.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has %1 of %2 votes and no quorum: the Kubernetes API is away.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has %1 of %2 votes: quorum holds, and is lost with one more.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has %1 of %2 votes: quorum holds.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1% of %2 used</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host&apos;s storage for disks is nearly full.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete snapshots or VMs there, or enlarge the storage.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On thin storage, every VM there stalls once it is full.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The system disk is full of images, logs or files of pods.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“castello top” shows which pods fill it; or raise systemDisk of its group and deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the disk: it is not mounted, or is another one than before.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the VM has its data disk; the kernel&apos;s log says whether it was mounted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The replicas on it do not count.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s disk is full, or all of it is promised to replicas.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete snapshots or volumes, or enlarge the data disk of its group and deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No replica is placed there, and those that grow may fail.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Used by: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replicas lie on machines that are down: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring those machines back; do not destroy them, they hold the data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every replica has failed, often on a full or broken disk.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Salvage a replica on Longhorn&apos;s page, or restore a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its data cannot be read or written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Too few machines have room for its replicas.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a worker with a data disk, or ask for fewer replicas.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A replica has failed, and Longhorn rebuilds it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart no machine until it is healthy again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its data has no copy: it is lost with the last replica.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At most %1 of %2 replicas hold its data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s), %1</source>
+        <translation>
+            <numerusform>%n replica, %1</numerusform>
+            <numerusform>%n replicas, %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The volume is nearly full.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ask for more storage in its claim, or delete data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its application cannot write once it is full.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1/s in, %2/s out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its pods do not become ready.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its events and its log say why.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has pods on machines that are down: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring those back; else Kubernetes starts the pods elsewhere after five minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring those back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No replica is ready: it does not answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The rollout is stuck; the old replicas still answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 replicas answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” may mean several workloads; name one of these: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machine, workload or pod is called “%1”; “castello health FILE --all” lists what there is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no VM that is surely ours and as the castle places it; look at the plan, and deploy first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>events and usage cannot be kept in %1; make room there, or make the folder writable</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no pod, and so no log; its events say why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no machine that lives; deploy it first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets %1 are not here, without which no machine answers; restore the file from Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no Deployment or StatefulSet, and has no replicas to set</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no Deployment, StatefulSet or DaemonSet, and has no rollout</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Begin a rollout of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its pods are replaced as its strategy says, usually a few at a time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has one replica, and may not answer while that is replaced.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Scale %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set its replicas from %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It stops answering.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux sets it back to what Git says: suspend it for a while, or change the castle or Git for good.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no Kubernetes node; “castello health” says why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cordon %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pod is scheduled there until you uncordon it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uncordon %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Evict its pods, as their disruption budgets allow; those without a controller stay</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While it is away: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no machine of this castle; it has: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The restart was stopped; restart the machine again, or deploy, to finish it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s) still to leave</source>
+        <translation>
+            <numerusform>%n pod still to leave</numerusform>
+            <numerusform>%n pods still to leave</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 may not leave yet: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster has changed since you were asked, and nothing was done; ask again to see what would happen now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 has ended a watch.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--tail takes a number, or -1 for all</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>list everything, not only what stands out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>go on with what comes, until Ctrl+C</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>begin with so many of the last; -1 is all, 100 if not said</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>of the container&apos;s run before this one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show what is not well, since when and why; exit code 2 when there is something</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show what happened in the last week, of everything or of what has NAME in its name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show the log of a machine&apos;s kernel, of MACHINE/SERVICE, or of a workload or pod</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show what machines and pods use; with NAME, over the last day</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>drain and restart a machine, or roll out a workload anew</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>keep new pods off a machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cordon a machine and evict its pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>let pods onto a machine again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>set the replicas of a Deployment or StatefulSet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>let something go wrong in the lab&apos;s clusters, full-disk for example; none ends it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing called “%1” was measured; “castello top FILE --all” lists what is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No such event is known of the last week.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No kubelet tells what is used.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log of %1:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log broke off, and is asked for again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log goes on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“castello health FILE --provider lab” shows what comes of it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no number of replicas; write 0 or more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>--all lists %n more pod(s).</source>
+        <translation>
+            <numerusform>--all lists %n more pod.</numerusform>
+            <numerusform>--all lists %n more pods.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Degraded volumes whose last good replica may be there: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It does not become ready.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What was asked for does not run, or only in part.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that the control planes are on, and that this computer reaches them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Whether it has its quorum is not known.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The API does not list one kind of objects.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mend the controller or webhook that the message names.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Objects of that kind are missing here, or are as they were last seen.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It has been restarted several times, and answers in between.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The claims of the replicas that go are deleted, with their data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It stays so until its Helm release is upgraded; for good, change the release&apos;s values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is not drained: its pods have nowhere to go.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Somebody scaled it to 0.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Scale it up again: “castello scale”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no log of “%2”; its services are: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is part of Flux, which may not be able to set it back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a machine; for more or fewer of them, set the count of its group and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only a container has a previous run; a machine forgets its logs when it restarts</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -717,6 +717,102 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror (cluster.registryMirrors).</source>
         <translation>Far raggiungere internet alla macchina (registry.k8s.io, ghcr.io), o darle un mirror (cluster.registryMirrors).</translation>
     </message>
+    <message>
+        <source>The registry has no image of this name and tag.</source>
+        <translation>Il registry non ha un&apos;immagine con questo nome e tag.</translation>
+    </message>
+    <message>
+        <source>Correct the image where it is written, in the castle or in Git, or push it to the registry.</source>
+        <translation>Correggi l&apos;immagine dove è scritta, nel castello o in Git, oppure caricala nel registry.</translation>
+    </message>
+    <message>
+        <source>The registry refuses the image: it is private, or its name is wrong.</source>
+        <translation>Il registry rifiuta l&apos;immagine: è privata, o il nome è sbagliato.</translation>
+    </message>
+    <message>
+        <source>Check the name; a private image needs a login (sources) or an imagePullSecret.</source>
+        <translation>Controlla il nome; un&apos;immagine privata richiede delle credenziali (sources) o un imagePullSecret.</translation>
+    </message>
+    <message>
+        <source>The container was killed because it ran out of memory.</source>
+        <translation>Il container è stato terminato perché ha esaurito la memoria.</translation>
+    </message>
+    <message>
+        <source>Raise its memory limit, or give the machine more memory.</source>
+        <translation>Alza il suo limite di memoria, o dai più memoria alla macchina.</translation>
+    </message>
+    <message>
+        <source>The container needs a Secret or ConfigMap that is not there, or may not run as its user.</source>
+        <translation>Al container serve un Secret o una ConfigMap che non c&apos;è, oppure non può girare con il suo utente.</translation>
+    </message>
+    <message>
+        <source>Add what the message names to the workloads repository.</source>
+        <translation>Aggiungi al repository dei workload ciò che il messaggio nomina.</translation>
+    </message>
+    <message>
+        <source>The container exits right after it starts.</source>
+        <translation>Il container termina subito dopo l&apos;avvio.</translation>
+    </message>
+    <message>
+        <source>The log of its previous run (“castello logs --previous”) says why; mend its settings or its image.</source>
+        <translation>Il log dell&apos;esecuzione precedente (“castello logs --previous”) dice perché; correggi le sue impostazioni o la sua immagine.</translation>
+    </message>
+    <message>
+        <source>The pod waits for a volume that nobody provides.</source>
+        <translation>Il pod aspetta un volume che nessuno fornisce.</translation>
+    </message>
+    <message>
+        <source>See that the claim names a storage class that exists, and that Longhorn is healthy.</source>
+        <translation>Verifica che il claim indichi una storage class esistente, e che Longhorn stia bene.</translation>
+    </message>
+    <message>
+        <source>No machine has room for the pod, or those that have are cordoned or tainted.</source>
+        <translation>Nessuna macchina ha posto per il pod, o quelle che ne hanno sono in cordon o hanno un taint.</translation>
+    </message>
+    <message>
+        <source>Lower its requests, uncordon a machine, or add a worker.</source>
+        <translation>Abbassa le sue requests, togli il cordon a una macchina, o aggiungi un worker.</translation>
+    </message>
+    <message>
+        <source>Pod Security forbids these pods in their namespace.</source>
+        <translation>Pod Security vieta questi pod nel loro namespace.</translation>
+    </message>
+    <message>
+        <source>Let them ask for less, or make the namespace privileged (privileged: true in a chart).</source>
+        <translation>Fa&apos; che chiedano meno, o rendi privilegiato il namespace (privileged: true in un chart).</translation>
+    </message>
+    <message>
+        <source>The Git server refuses the cluster&apos;s key, or shows another key of its own.</source>
+        <translation>Il server Git rifiuta la chiave del cluster, o mostra una propria chiave diversa.</translation>
+    </message>
+    <message>
+        <source>Register the key that “castello deploy-key” prints at the repository, then deploy.</source>
+        <translation>Registra nel repository la chiave stampata da “castello deploy-key”, poi fai il deploy.</translation>
+    </message>
+    <message>
+        <source>The cluster does not reach the Git repository or its branch.</source>
+        <translation>Il cluster non raggiunge il repository Git o il suo branch.</translation>
+    </message>
+    <message>
+        <source>See that the Git server is up, and that the machines&apos; DNS and gateway lead there.</source>
+        <translation>Verifica che il server Git sia attivo, e che DNS e gateway delle macchine portino lì.</translation>
+    </message>
+    <message>
+        <source>What stands in Git cannot be applied.</source>
+        <translation>Ciò che sta in Git non può essere applicato.</translation>
+    </message>
+    <message>
+        <source>Mend the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
+        <translation>Correggi il file nominato dal messaggio, o annulla l&apos;ultimo commit; “castello flux doctor” controlla il repository.</translation>
+    </message>
+    <message>
+        <source>What Flux applied did not become ready in time.</source>
+        <translation>Ciò che Flux ha applicato non è diventato pronto in tempo.</translation>
+    </message>
+    <message>
+        <source>Mend the workload that the message names, then run “castello flux reconcile”.</source>
+        <translation>Correggi il workload nominato dal messaggio, poi esegui “castello flux reconcile”.</translation>
+    </message>
 </context>
 <context>
     <name>castello::DifferenceView</name>
@@ -10676,6 +10772,901 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
             <numerusform>%n altro, che --json nomina</numerusform>
             <numerusform>altri %n, che --json nomina</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Volumes without any replica: %1.</source>
+        <translation>Volumi senza alcuna replica: %1.</translation>
+    </message>
+    <message>
+        <source>Volumes with fewer replicas: %1.</source>
+        <translation>Volumi con meno repliche: %1.</translation>
+    </message>
+    <message>
+        <source>Without a pod until one starts elsewhere: %1.</source>
+        <translation>Senza pod finché non ne parte uno altrove: %1.</translation>
+    </message>
+    <message>
+        <source>With fewer replicas: %1.</source>
+        <translation>Con meno repliche: %1.</translation>
+    </message>
+    <message>
+        <source>What ran there is not known.</source>
+        <translation>Non si sa che cosa vi girasse.</translation>
+    </message>
+    <message>
+        <source>No application has a pod there.</source>
+        <translation>Nessuna applicazione ha un pod lì.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 e altri %2</translation>
+    </message>
+    <message>
+        <source>Needs attention no longer.</source>
+        <translation>Non richiede più attenzione.</translation>
+    </message>
+    <message>
+        <source>Changes in Git do not reach the cluster through it; what runs goes on.</source>
+        <translation>Le modifiche in Git non raggiungono il cluster per questa via; ciò che gira continua.</translation>
+    </message>
+    <message>
+        <source>Somebody suspended it.</source>
+        <translation>Qualcuno l&apos;ha sospeso.</translation>
+    </message>
+    <message>
+        <source>Resume it: “castello flux resume”, or in the Run menu.</source>
+        <translation>Riprendilo: “castello flux resume”, o dal menu Esecuzione.</translation>
+    </message>
+    <message>
+        <source>Flux cannot bring it about.</source>
+        <translation>Flux non riesce a realizzarlo.</translation>
+    </message>
+    <message>
+        <source>Mend what the message names, then run “castello flux reconcile”.</source>
+        <translation>Correggi ciò che il messaggio nomina, poi esegui “castello flux reconcile”.</translation>
+    </message>
+    <message>
+        <source>See that its names lead to the castle, or that the DNS token is valid; its events say what was refused.</source>
+        <translation>Verifica che i suoi nomi portino al castello, o che il token DNS sia valido; i suoi eventi dicono che cosa è stato rifiutato.</translation>
+    </message>
+    <message>
+        <source>Browsers and programs refuse %1.</source>
+        <translation>Browser e programmi rifiutano %1.</translation>
+    </message>
+    <message>
+        <source>The certificate has expired: it could not be renewed.</source>
+        <translation>Il certificato è scaduto: non è stato possibile rinnovarlo.</translation>
+    </message>
+    <message>
+        <source>Its renewal has been due for more than a day.</source>
+        <translation>Il rinnovo è in ritardo da più di un giorno.</translation>
+    </message>
+    <message numerus="yes">
+        <source>It expires in %n day(s).</source>
+        <translation>
+            <numerusform>Scade tra %n giorno.</numerusform>
+            <numerusform>Scade tra %n giorni.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) left</source>
+        <translation>
+            <numerusform>resta %n giorno</numerusform>
+            <numerusform>restano %n giorni</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No certificate is issued.</source>
+        <translation>Non viene emesso alcun certificato.</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <comment>health</comment>
+        <translation>Sano</translation>
+    </message>
+    <message>
+        <source>Progressing</source>
+        <comment>health</comment>
+        <translation>In corso</translation>
+    </message>
+    <message>
+        <source>Suspended</source>
+        <comment>health</comment>
+        <translation>Sospeso</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>health</comment>
+        <translation>Sconosciuto</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <comment>health</comment>
+        <translation>Degradato</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <comment>health</comment>
+        <translation>Guasto</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <comment>health</comment>
+        <translation>Provider</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <comment>health</comment>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <comment>health</comment>
+        <translation>Macchina</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <comment>health</comment>
+        <translation>Disco</translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <comment>health</comment>
+        <translation>Claim</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <comment>health</comment>
+        <translation>Servizio</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <comment>health</comment>
+        <translation>Volume</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <comment>health</comment>
+        <translation>Certificato</translation>
+    </message>
+    <message>
+        <source>under 1 min</source>
+        <translation>meno di 1 min</translation>
+    </message>
+    <message>
+        <source>first seen now</source>
+        <translation>visto ora per la prima volta</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <comment>age</comment>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <comment>age</comment>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <comment>age in days</comment>
+        <translation>%1 g</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <comment>age</comment>
+        <translation>almeno %1</translation>
+    </message>
+    <message>
+        <source>Likely cause: %1</source>
+        <translation>Causa probabile: %1</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Conseguenza: %1</translation>
+    </message>
+    <message>
+        <source>Remedy: %1</source>
+        <translation>Rimedio: %1</translation>
+    </message>
+    <message>
+        <source>Message: %1</source>
+        <translation>Messaggio: %1</translation>
+    </message>
+    <message>
+        <source>Nothing of this castle is deployed.</source>
+        <translation>Di questo castello non esiste ancora nulla.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) need attention, first: %1 %2 (%3).</source>
+        <translation>
+            <numerusform>%n elemento richiede attenzione: %1 %2 (%3).</numerusform>
+            <numerusform>%n elementi richiedono attenzione, per primo: %1 %2 (%3).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing needs attention; %n thing(s) are progressing.</source>
+        <translation>
+            <numerusform>Nulla richiede attenzione; %n elemento è in corso.</numerusform>
+            <numerusform>Nulla richiede attenzione; %n elementi sono in corso.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Everything is healthy.</source>
+        <translation>È tutto sano.</translation>
+    </message>
+    <message>
+        <source>Everything has been healthy for %1.</source>
+        <translation>È tutto sano da %1.</translation>
+    </message>
+    <message>
+        <source>Its server has lost its power or its network, or this computer has no way there.</source>
+        <translation>Il suo server ha perso la corrente o la rete, oppure questo computer non lo raggiunge.</translation>
+    </message>
+    <message>
+        <source>See that the server is on, and that this computer is on its network.</source>
+        <translation>Verifica che il server sia acceso, e che questo computer sia nella sua rete.</translation>
+    </message>
+    <message>
+        <source>Its server answers, and does not tell what is there.</source>
+        <translation>Il suo server risponde, ma non dice che cosa c&apos;è.</translation>
+    </message>
+    <message>
+        <source>Its hosts and VMs are not seen, and nothing can be deployed there.</source>
+        <translation>I suoi host e le sue VM non si vedono, e lì non si può fare alcun deploy.</translation>
+    </message>
+    <message>
+        <source>The host has lost its power or its network.</source>
+        <translation>L&apos;host ha perso la corrente o la rete.</translation>
+    </message>
+    <message>
+        <source>Switch it on, or look at its cables; the VMs start with it.</source>
+        <translation>Accendilo, o controlla i cavi; le VM partono con esso.</translation>
+    </message>
+    <message>
+        <source>Down with it: %1.</source>
+        <translation>Ferme con esso: %1.</translation>
+    </message>
+    <message>
+        <source>Its provider does not tell how it is.</source>
+        <translation>Il suo provider non dice come sta.</translation>
+    </message>
+    <message>
+        <source>Mend the provider first.</source>
+        <translation>Sistema prima il provider.</translation>
+    </message>
+    <message>
+        <source>Its machines run on.</source>
+        <translation>Le sue macchine continuano a girare.</translation>
+    </message>
+    <message>
+        <source>The host is cut off from the other hosts.</source>
+        <translation>L&apos;host è isolato dagli altri host.</translation>
+    </message>
+    <message>
+        <source>See that the hosts reach each other again.</source>
+        <translation>Fa&apos; in modo che gli host si raggiungano di nuovo.</translation>
+    </message>
+    <message>
+        <source>Its machines run on, and their VMs cannot be changed.</source>
+        <translation>Le sue macchine continuano a girare, ma le loro VM non si possono modificare.</translation>
+    </message>
+    <message>
+        <source>%1 does not run as it should.</source>
+        <translation>%1 non funziona come dovrebbe.</translation>
+    </message>
+    <message>
+        <source>Its log says why; the kernel&apos;s log says what it waits for.</source>
+        <translation>Il suo log dice perché; il log del kernel dice che cosa aspetta.</translation>
+    </message>
+    <message>
+        <source>Its host %1 is offline.</source>
+        <translation>Il suo host %1 è offline.</translation>
+    </message>
+    <message>
+        <source>Bring the host back.</source>
+        <translation>Rimetti in funzione l&apos;host.</translation>
+    </message>
+    <message>
+        <source>Its VM was deleted, or is no longer marked as the castle&apos;s.</source>
+        <translation>La sua VM è stata eliminata, o non è più contrassegnata come del castello.</translation>
+    </message>
+    <message>
+        <source>Look at the plan: a deploy makes it anew, or says what is in the way.</source>
+        <translation>Guarda il piano: un deploy la ricrea, o dice che cosa lo impedisce.</translation>
+    </message>
+    <message>
+        <source>Neither the machine nor its provider answers.</source>
+        <translation>Non rispondono né la macchina né il suo provider.</translation>
+    </message>
+    <message>
+        <source>The VM runs, and Talos does not answer: it starts, hangs, or has lost its network.</source>
+        <translation>La VM gira, ma Talos non risponde: si sta avviando, è bloccato o ha perso la rete.</translation>
+    </message>
+    <message>
+        <source>Open its console; if it hangs, restart it.</source>
+        <translation>Apri la sua console; se è bloccata, riavviala.</translation>
+    </message>
+    <message>
+        <source>Its kubelet does not reach the Kubernetes API, or the network of the pods is not up.</source>
+        <translation>Il suo kubelet non raggiunge l&apos;API di Kubernetes, o la rete dei pod non è attiva.</translation>
+    </message>
+    <message>
+        <source>The kubelet&apos;s log says which; right after a start, wait a minute.</source>
+        <translation>Il log del kubelet dice quale dei due; subito dopo un avvio, aspetta un minuto.</translation>
+    </message>
+    <message>
+        <source>Its memory is nearly used up.</source>
+        <translation>La sua memoria è quasi esaurita.</translation>
+    </message>
+    <message>
+        <source>“castello top” shows which pods take it; limit them, or give the group more memory.</source>
+        <translation>“castello top” mostra quali pod la occupano; limitali, o dai più memoria al gruppo.</translation>
+    </message>
+    <message>
+        <source>The kubelet evicts pods, and no new ones are scheduled there.</source>
+        <translation>Il kubelet sfratta i pod, e lì non ne vengono schedulati di nuovi.</translation>
+    </message>
+    <message>
+        <source>Kubernetes has it as Ready, and its Talos API does not answer this computer.</source>
+        <translation>Per Kubernetes è Ready, ma la sua API Talos non risponde a questo computer.</translation>
+    </message>
+    <message>
+        <source>Let this computer reach its port 50000; if it has just hung, open its console.</source>
+        <translation>Fa&apos; che questo computer raggiunga la sua porta 50000; se si è appena bloccata, apri la console.</translation>
+    </message>
+    <message>
+        <source>Its services and logs are not seen, and its config cannot be changed.</source>
+        <translation>I suoi servizi e log non si vedono, e la sua configurazione non si può modificare.</translation>
+    </message>
+    <message>
+        <source>Talos runs, and Kubernetes has no node of this name.</source>
+        <translation>Talos gira, ma Kubernetes non ha un nodo con questo nome.</translation>
+    </message>
+    <message>
+        <source>Wait if it has just started; else the kubelet&apos;s log says why, and a restart registers it anew.</source>
+        <translation>Aspetta se è appena partita; altrimenti il log del kubelet dice perché, e un riavvio la registra di nuovo.</translation>
+    </message>
+    <message>
+        <source>No pod is scheduled there.</source>
+        <translation>Lì non viene schedulato alcun pod.</translation>
+    </message>
+    <message>
+        <source>It was cordoned.</source>
+        <translation>È stata messa in cordon.</translation>
+    </message>
+    <message>
+        <source>Uncordon it when the work on it is done.</source>
+        <translation>Togli il cordon quando i lavori sono finiti.</translation>
+    </message>
+    <message>
+        <source>Nothing runs on it; see its host for what that means.</source>
+        <translation>Non vi gira nulla; vedi il suo host per le conseguenze.</translation>
+    </message>
+    <message>
+        <source>etcd lacks this member&apos;s vote.</source>
+        <translation>A etcd manca il voto di questo membro.</translation>
+    </message>
+    <message>
+        <source>No pod starts on %1.</source>
+        <translation>Su %1 non parte alcun pod.</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot attach volumes on %1.</source>
+        <translation>Longhorn non può collegare volumi su %1.</translation>
+    </message>
+    <message>
+        <source>%1 does without it.</source>
+        <translation>%1 ne fa a meno.</translation>
+    </message>
+    <message>
+        <source>etcd does not answer on %1.</source>
+        <translation>etcd non risponde su %1.</translation>
+    </message>
+    <message>
+        <source>Bring that control plane back before another one is restarted.</source>
+        <translation>Rimetti in funzione quel control plane prima di riavviarne un altro.</translation>
+    </message>
+    <message>
+        <source>Bring the control planes back; only if they are lost for good, run “castello recover”.</source>
+        <translation>Rimetti in funzione i control plane; solo se sono persi per sempre, esegui “castello recover”.</translation>
+    </message>
+    <message>
+        <source>etcd has no quorum.</source>
+        <translation>etcd non ha il quorum.</translation>
+    </message>
+    <message>
+        <source>Mend etcd first.</source>
+        <translation>Sistema prima etcd.</translation>
+    </message>
+    <message>
+        <source>No API server runs, or the endpoint does not lead to one from here.</source>
+        <translation>Non gira alcun API server, o da qui l&apos;endpoint non porta a nessuno di essi.</translation>
+    </message>
+    <message>
+        <source>The log of kube-apiserver on a control plane says which.</source>
+        <translation>Il log di kube-apiserver su un control plane dice quale dei due.</translation>
+    </message>
+    <message>
+        <source>No pod is started or moved. Workloads, volumes and Flux are not seen.</source>
+        <translation>Nessun pod viene avviato o spostato. Workload, volumi e Flux non si vedono.</translation>
+    </message>
+    <message>
+        <source>etcd has %1 of %2 votes and no quorum: the Kubernetes API is away.</source>
+        <translation>etcd ha %1 voti su %2 e non ha il quorum: l&apos;API di Kubernetes non è disponibile.</translation>
+    </message>
+    <message>
+        <source>etcd has %1 of %2 votes: quorum holds, and is lost with one more.</source>
+        <translation>etcd ha %1 voti su %2: il quorum regge, ma si perde con un altro guasto.</translation>
+    </message>
+    <message>
+        <source>etcd has %1 of %2 votes: quorum holds.</source>
+        <translation>etcd ha %1 voti su %2: il quorum regge.</translation>
+    </message>
+    <message>
+        <source>%1% of %2 used</source>
+        <translation>%1% di %2 in uso</translation>
+    </message>
+    <message>
+        <source>The host&apos;s storage for disks is nearly full.</source>
+        <translation>Lo storage dell&apos;host per i dischi è quasi pieno.</translation>
+    </message>
+    <message>
+        <source>Delete snapshots or VMs there, or enlarge the storage.</source>
+        <translation>Elimina lì snapshot o VM, o ingrandisci lo storage.</translation>
+    </message>
+    <message>
+        <source>On thin storage, every VM there stalls once it is full.</source>
+        <translation>Su uno storage thin, ogni VM si blocca quando è pieno.</translation>
+    </message>
+    <message>
+        <source>The system disk is full of images, logs or files of pods.</source>
+        <translation>Il disco di sistema è pieno di immagini, log o file dei pod.</translation>
+    </message>
+    <message>
+        <source>“castello top” shows which pods fill it; or raise systemDisk of its group and deploy.</source>
+        <translation>“castello top” mostra quali pod lo riempiono; oppure aumenta systemDisk del suo gruppo e fai il deploy.</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the disk: it is not mounted, or is another one than before.</source>
+        <translation>Longhorn non può usare il disco: non è montato, o è diverso da prima.</translation>
+    </message>
+    <message>
+        <source>See that the VM has its data disk; the kernel&apos;s log says whether it was mounted.</source>
+        <translation>Verifica che la VM abbia il suo disco dati; il log del kernel dice se è stato montato.</translation>
+    </message>
+    <message>
+        <source>The replicas on it do not count.</source>
+        <translation>Le repliche che contiene non contano.</translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s disk is full, or all of it is promised to replicas.</source>
+        <translation>Il disco di Longhorn è pieno, o è tutto promesso a repliche.</translation>
+    </message>
+    <message>
+        <source>Delete snapshots or volumes, or enlarge the data disk of its group and deploy.</source>
+        <translation>Elimina snapshot o volumi, oppure ingrandisci il disco dati del suo gruppo e fai il deploy.</translation>
+    </message>
+    <message>
+        <source>No replica is placed there, and those that grow may fail.</source>
+        <translation>Lì non viene collocata alcuna replica, e quelle che crescono possono guastarsi.</translation>
+    </message>
+    <message>
+        <source>Used by: %1.</source>
+        <translation>Usato da: %1.</translation>
+    </message>
+    <message>
+        <source>Replicas lie on machines that are down: %1.</source>
+        <translation>Alcune repliche stanno su macchine ferme: %1.</translation>
+    </message>
+    <message>
+        <source>Bring those machines back; do not destroy them, they hold the data.</source>
+        <translation>Rimetti in funzione quelle macchine; non distruggerle, contengono i dati.</translation>
+    </message>
+    <message>
+        <source>Every replica has failed, often on a full or broken disk.</source>
+        <translation>Tutte le repliche sono guaste, spesso per un disco pieno o rotto.</translation>
+    </message>
+    <message>
+        <source>Salvage a replica on Longhorn&apos;s page, or restore a backup.</source>
+        <translation>Recupera una replica (salvage) dalla pagina di Longhorn, o ripristina un backup.</translation>
+    </message>
+    <message>
+        <source>Its data cannot be read or written.</source>
+        <translation>I suoi dati non si possono leggere né scrivere.</translation>
+    </message>
+    <message>
+        <source>Too few machines have room for its replicas.</source>
+        <translation>Troppo poche macchine hanno posto per le sue repliche.</translation>
+    </message>
+    <message>
+        <source>Add a worker with a data disk, or ask for fewer replicas.</source>
+        <translation>Aggiungi un worker con un disco dati, o chiedi meno repliche.</translation>
+    </message>
+    <message>
+        <source>A replica has failed, and Longhorn rebuilds it.</source>
+        <translation>Una replica si è guastata, e Longhorn la ricostruisce.</translation>
+    </message>
+    <message>
+        <source>Restart no machine until it is healthy again.</source>
+        <translation>Non riavviare alcuna macchina finché non è di nuovo sano.</translation>
+    </message>
+    <message>
+        <source>Its data has no copy: it is lost with the last replica.</source>
+        <translation>I suoi dati non hanno copie: si perdono con l&apos;ultima replica.</translation>
+    </message>
+    <message>
+        <source>At most %1 of %2 replicas hold its data.</source>
+        <translation>Al massimo %1 repliche su %2 contengono i suoi dati.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s), %1</source>
+        <translation>
+            <numerusform>%n replica, %1</numerusform>
+            <numerusform>%n repliche, %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The volume is nearly full.</source>
+        <translation>Il volume è quasi pieno.</translation>
+    </message>
+    <message>
+        <source>Ask for more storage in its claim, or delete data.</source>
+        <translation>Chiedi più spazio nel suo claim, o elimina dei dati.</translation>
+    </message>
+    <message>
+        <source>Its application cannot write once it is full.</source>
+        <translation>Quando sarà pieno, la sua applicazione non potrà scrivere.</translation>
+    </message>
+    <message>
+        <source>%1/s in, %2/s out</source>
+        <translation>%1/s in ingresso, %2/s in uscita</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation>pronti: %1 su %2</translation>
+    </message>
+    <message>
+        <source>Its pods do not become ready.</source>
+        <translation>I suoi pod non diventano pronti.</translation>
+    </message>
+    <message>
+        <source>Its events and its log say why.</source>
+        <translation>I suoi eventi e il suo log dicono perché.</translation>
+    </message>
+    <message>
+        <source>It has pods on machines that are down: %1.</source>
+        <translation>Ha pod su macchine ferme: %1.</translation>
+    </message>
+    <message>
+        <source>Bring those back; else Kubernetes starts the pods elsewhere after five minutes.</source>
+        <translation>Rimettile in funzione; altrimenti Kubernetes avvia i pod altrove dopo cinque minuti.</translation>
+    </message>
+    <message>
+        <source>Bring those back.</source>
+        <translation>Rimettile in funzione.</translation>
+    </message>
+    <message>
+        <source>No replica is ready: it does not answer.</source>
+        <translation>Nessuna replica è pronta: non risponde.</translation>
+    </message>
+    <message>
+        <source>The rollout is stuck; the old replicas still answer.</source>
+        <translation>Il rollout è bloccato; le vecchie repliche rispondono ancora.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 replicas answer.</source>
+        <translation>Repliche che rispondono: %1 su %2.</translation>
+    </message>
+    <message>
+        <source>“%1” may mean several workloads; name one of these: %2</source>
+        <translation>“%1” può indicare più workload; nomina uno di questi: %2</translation>
+    </message>
+    <message>
+        <source>No machine, workload or pod is called “%1”; “castello health FILE --all” lists what there is</source>
+        <translation>Nessuna macchina, workload o pod si chiama “%1”; “castello health FILE --all” elenca ciò che c&apos;è</translation>
+    </message>
+    <message>
+        <source>%1 has no VM that is surely ours and as the castle places it; look at the plan, and deploy first</source>
+        <translation>%1 non ha una VM sicuramente nostra e collocata come dice il castello; guarda il piano, e fai prima il deploy</translation>
+    </message>
+    <message>
+        <source>events and usage cannot be kept in %1; make room there, or make the folder writable</source>
+        <translation>eventi e utilizzo non si possono conservare in %1; fai spazio, o rendi scrivibile la cartella</translation>
+    </message>
+    <message>
+        <source>%1 has no pod, and so no log; its events say why</source>
+        <translation>%1 non ha pod, e quindi nessun log; i suoi eventi dicono perché</translation>
+    </message>
+    <message>
+        <source>%1 does not answer.</source>
+        <translation>%1 non risponde.</translation>
+    </message>
+    <message>
+        <source>%1 is no machine that lives; deploy it first</source>
+        <translation>%1 non è una macchina in vita; fanne prima il deploy</translation>
+    </message>
+    <message>
+        <source>the secrets %1 are not here, without which no machine answers; restore the file from Git</source>
+        <translation>i segreti %1 non sono qui, e senza di essi nessuna macchina risponde; ripristina il file da Git</translation>
+    </message>
+    <message>
+        <source>%1 is no Deployment or StatefulSet, and has no replicas to set</source>
+        <translation>%1 non è un Deployment né uno StatefulSet, e non ha repliche da impostare</translation>
+    </message>
+    <message>
+        <source>%1 is no Deployment, StatefulSet or DaemonSet, and has no rollout</source>
+        <translation>%1 non è un Deployment, uno StatefulSet né un DaemonSet, e non ha rollout</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>Riavvia %1</translation>
+    </message>
+    <message>
+        <source>Begin a rollout of %1</source>
+        <translation>Avvia un rollout di %1</translation>
+    </message>
+    <message>
+        <source>Its pods are replaced as its strategy says, usually a few at a time.</source>
+        <translation>I suoi pod vengono sostituiti secondo la sua strategia, di solito pochi alla volta.</translation>
+    </message>
+    <message>
+        <source>It has one replica, and may not answer while that is replaced.</source>
+        <translation>Ha una sola replica, e potrebbe non rispondere mentre viene sostituita.</translation>
+    </message>
+    <message>
+        <source>Scale %1</source>
+        <translation>Scala %1</translation>
+    </message>
+    <message>
+        <source>Set its replicas from %1 to %2</source>
+        <translation>Porta le sue repliche da %1 a %2</translation>
+    </message>
+    <message>
+        <source>It stops answering.</source>
+        <translation>Smette di rispondere.</translation>
+    </message>
+    <message>
+        <source>Flux sets it back to what Git says: suspend it for a while, or change the castle or Git for good.</source>
+        <translation>Flux lo riporta a ciò che dice Git: sospendilo per un po&apos;, o modifica il castello o Git in modo duraturo.</translation>
+    </message>
+    <message>
+        <source>%1 is no Kubernetes node; “castello health” says why</source>
+        <translation>%1 non è un nodo Kubernetes; “castello health” dice perché</translation>
+    </message>
+    <message>
+        <source>Cordon %1</source>
+        <translation>Metti in cordon %1</translation>
+    </message>
+    <message>
+        <source>No pod is scheduled there until you uncordon it.</source>
+        <translation>Lì non viene schedulato alcun pod finché non togli il cordon.</translation>
+    </message>
+    <message>
+        <source>Uncordon %1</source>
+        <translation>Togli il cordon a %1</translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation>Fai il drain di %1</translation>
+    </message>
+    <message>
+        <source>Evict its pods, as their disruption budgets allow; those without a controller stay</source>
+        <translation>Sfratta i suoi pod, per quanto i disruption budget lo consentono; quelli senza controller restano</translation>
+    </message>
+    <message>
+        <source>While it is away: %1</source>
+        <translation>Mentre manca: %1</translation>
+    </message>
+    <message>
+        <source>%1 is no machine of this castle; it has: %2</source>
+        <translation>%1 non è una macchina di questo castello; esso ha: %2</translation>
+    </message>
+    <message>
+        <source>The restart was stopped; restart the machine again, or deploy, to finish it.</source>
+        <translation>Il riavvio è stato interrotto; per concluderlo riavvia di nuovo la macchina, o fai il deploy.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s) still to leave</source>
+        <translation>
+            <numerusform>deve ancora andarsene %n pod</numerusform>
+            <numerusform>devono ancora andarsene %n pod</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 may not leave yet: %2</source>
+        <translation>%1 non può ancora andarsene: %2</translation>
+    </message>
+    <message>
+        <source>the cluster has changed since you were asked, and nothing was done; ask again to see what would happen now</source>
+        <translation>il cluster è cambiato da quando ti è stato chiesto, e non è stato fatto nulla; chiedi di nuovo per vedere che cosa accadrebbe ora</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API at %1 has ended a watch.</source>
+        <translation>L&apos;API di Kubernetes su %1 ha terminato un watch.</translation>
+    </message>
+    <message>
+        <source>--tail takes a number, or -1 for all</source>
+        <translation>--tail vuole un numero, o -1 per tutto</translation>
+    </message>
+    <message>
+        <source>list everything, not only what stands out</source>
+        <translation>elenca tutto, non solo ciò che risalta</translation>
+    </message>
+    <message>
+        <source>go on with what comes, until Ctrl+C</source>
+        <translation>continua con ciò che arriva, fino a Ctrl+C</translation>
+    </message>
+    <message>
+        <source>begin with so many of the last; -1 is all, 100 if not said</source>
+        <translation>comincia con gli ultimi, in questo numero; -1 è tutto, 100 se non indicato</translation>
+    </message>
+    <message>
+        <source>of the container&apos;s run before this one</source>
+        <translation>dell&apos;esecuzione precedente del container</translation>
+    </message>
+    <message>
+        <source>show what is not well, since when and why; exit code 2 when there is something</source>
+        <translation>mostra che cosa non va, da quando e perché; codice di uscita 2 quando c&apos;è qualcosa</translation>
+    </message>
+    <message>
+        <source>show what happened in the last week, of everything or of what has NAME in its name</source>
+        <translation>mostra che cosa è successo nell&apos;ultima settimana, a tutto o a ciò che ha NAME nel nome</translation>
+    </message>
+    <message>
+        <source>show the log of a machine&apos;s kernel, of MACHINE/SERVICE, or of a workload or pod</source>
+        <translation>mostra il log del kernel di una macchina, di MACHINE/SERVICE, o di un workload o pod</translation>
+    </message>
+    <message>
+        <source>show what machines and pods use; with NAME, over the last day</source>
+        <translation>mostra che cosa usano macchine e pod; con NAME, nell&apos;ultimo giorno</translation>
+    </message>
+    <message>
+        <source>drain and restart a machine, or roll out a workload anew</source>
+        <translation>fai il drain di una macchina e riavviala, o rifai il rollout di un workload</translation>
+    </message>
+    <message>
+        <source>keep new pods off a machine</source>
+        <translation>tieni i nuovi pod lontani da una macchina</translation>
+    </message>
+    <message>
+        <source>cordon a machine and evict its pods</source>
+        <translation>metti in cordon una macchina e sfratta i suoi pod</translation>
+    </message>
+    <message>
+        <source>let pods onto a machine again</source>
+        <translation>lascia tornare i pod su una macchina</translation>
+    </message>
+    <message>
+        <source>set the replicas of a Deployment or StatefulSet</source>
+        <translation>imposta le repliche di un Deployment o StatefulSet</translation>
+    </message>
+    <message>
+        <source>let something go wrong in the lab&apos;s clusters, full-disk for example; none ends it</source>
+        <translation>fa&apos; andare storto qualcosa nei cluster del lab, per esempio full-disk; none vi pone fine</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>avviso: %1</translation>
+    </message>
+    <message>
+        <source>Nothing called “%1” was measured; “castello top FILE --all” lists what is</source>
+        <translation>Non è stato misurato nulla di nome “%1”; “castello top FILE --all” elenca ciò che lo è</translation>
+    </message>
+    <message>
+        <source>No such event is known of the last week.</source>
+        <translation>Nell&apos;ultima settimana non risulta alcun evento del genere.</translation>
+    </message>
+    <message>
+        <source>No kubelet tells what is used.</source>
+        <translation>Nessun kubelet dice che cosa è in uso.</translation>
+    </message>
+    <message>
+        <source>The log of %1:</source>
+        <translation>Il log di %1:</translation>
+    </message>
+    <message>
+        <source>The log broke off, and is asked for again: %1</source>
+        <translation>Il log si è interrotto, e viene richiesto di nuovo: %1</translation>
+    </message>
+    <message>
+        <source>The log goes on.</source>
+        <translation>Il log continua.</translation>
+    </message>
+    <message>
+        <source>“castello health FILE --provider lab” shows what comes of it.</source>
+        <translation>“castello health FILE --provider lab” mostra che cosa ne viene.</translation>
+    </message>
+    <message>
+        <source>“%1” is no number of replicas; write 0 or more</source>
+        <translation>“%1” non è un numero di repliche; scrivi 0 o più</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>Fatto.</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message numerus="yes">
+        <source>--all lists %n more pod(s).</source>
+        <translation>
+            <numerusform>--all elenca %n altro pod.</numerusform>
+            <numerusform>--all elenca altri %n pod.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Degraded volumes whose last good replica may be there: %1.</source>
+        <translation>Volumi degradati la cui ultima replica buona potrebbe trovarsi lì: %1.</translation>
+    </message>
+    <message>
+        <source>It does not become ready.</source>
+        <translation>Non diventa pronto.</translation>
+    </message>
+    <message>
+        <source>What was asked for does not run, or only in part.</source>
+        <translation>Ciò che è stato chiesto non gira, o solo in parte.</translation>
+    </message>
+    <message>
+        <source>See that the control planes are on, and that this computer reaches them.</source>
+        <translation>Verifica che i control plane siano accesi, e che questo computer li raggiunga.</translation>
+    </message>
+    <message>
+        <source>Whether it has its quorum is not known.</source>
+        <translation>Non si sa se abbia il quorum.</translation>
+    </message>
+    <message>
+        <source>The API does not list one kind of objects.</source>
+        <translation>L&apos;API non elenca un tipo di oggetti.</translation>
+    </message>
+    <message>
+        <source>Mend the controller or webhook that the message names.</source>
+        <translation>Sistema il controller o il webhook nominato dal messaggio.</translation>
+    </message>
+    <message>
+        <source>Objects of that kind are missing here, or are as they were last seen.</source>
+        <translation>Gli oggetti di quel tipo qui mancano, o sono come sono stati visti l&apos;ultima volta.</translation>
+    </message>
+    <message>
+        <source>It has been restarted several times, and answers in between.</source>
+        <translation>È stato riavviato più volte, e nel frattempo risponde.</translation>
+    </message>
+    <message>
+        <source>The claims of the replicas that go are deleted, with their data.</source>
+        <translation>I claim delle repliche che se ne vanno vengono eliminati, con i loro dati.</translation>
+    </message>
+    <message>
+        <source>It stays so until its Helm release is upgraded; for good, change the release&apos;s values.</source>
+        <translation>Resta così finché la sua release Helm non viene aggiornata; per una modifica duratura cambia i values della release.</translation>
+    </message>
+    <message>
+        <source>It is not drained: its pods have nowhere to go.</source>
+        <translation>Non se ne fa il drain: i suoi pod non hanno dove andare.</translation>
+    </message>
+    <message>
+        <source>Somebody scaled it to 0.</source>
+        <translation>Qualcuno l&apos;ha scalato a 0.</translation>
+    </message>
+    <message>
+        <source>Scale it up again: “castello scale”.</source>
+        <translation>Scalalo di nuovo: “castello scale”.</translation>
+    </message>
+    <message>
+        <source>%1 has no log of “%2”; its services are: %3</source>
+        <translation>%1 non ha un log di “%2”; i suoi servizi sono: %3</translation>
+    </message>
+    <message>
+        <source>It is part of Flux, which may not be able to set it back.</source>
+        <translation>Fa parte di Flux, che potrebbe non riuscire a ripristinarlo.</translation>
+    </message>
+    <message>
+        <source>%1 is a machine; for more or fewer of them, set the count of its group and deploy</source>
+        <translation>%1 è una macchina; per averne di più o di meno, imposta il count del suo gruppo e fai il deploy</translation>
+    </message>
+    <message>
+        <source>only a container has a previous run; a machine forgets its logs when it restarts</source>
+        <translation>solo un container ha un&apos;esecuzione precedente; una macchina dimentica i suoi log quando si riavvia</translation>
     </message>
 </context>
 <context>

@@ -31,6 +31,15 @@ const QHash<QString, Command> &commands()
         {u"destroy"_s, destroy},
         {u"adopt"_s, adopt},
         {u"status"_s, status},
+        {u"health"_s, health},
+        {u"events"_s, events},
+        {u"logs"_s, logs},
+        {u"top"_s, top},
+        {u"restart"_s, operate},
+        {u"cordon"_s, operate},
+        {u"drain"_s, operate},
+        {u"uncordon"_s, operate},
+        {u"scale"_s, operate},
         {u"kubeconfig"_s, kubeconfig},
         {u"snapshot"_s, snapshot},
         {u"recover"_s, recover},
@@ -65,6 +74,7 @@ const QHash<QString, Command> &commands()
         {u"lab add-vm"_s, labAddVm},
         {u"lab clone-vm"_s, labCloneVm},
         {u"lab outage"_s, labOutage},
+        {u"lab mishap"_s, labMishap},
     };
     return table;
 }

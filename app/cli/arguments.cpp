@@ -94,6 +94,9 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isConfirmed = parser.isSet(u"yes"_s);
     arguments.isDestroy = parser.isSet(u"destroy"_s);
     arguments.isExpired = parser.isSet(u"expired"_s);
+    arguments.isAll = parser.isSet(u"all"_s);
+    arguments.follows = parser.isSet(u"follow"_s);
+    arguments.isPrevious = parser.isSet(u"previous"_s);
     if (!arguments.provider.isEmpty() && !arguments.isLab()) {
         return wrongUsage(
             Text::tr(
@@ -115,6 +118,13 @@ Result<Arguments> parseArguments(const QStringList &words)
         if (!roles.contains(arguments.role)) {
             return wrongUsage(
                 Text::tr("--role takes one of %1").arg(roles.join(", "_L1)), *command);
+        }
+    }
+    if (parser.isSet(u"tail"_s)) {
+        bool isNumber = false;
+        arguments.tail = parser.value(u"tail"_s).toInt(&isNumber);
+        if (!isNumber || *arguments.tail < -1) {
+            return wrongUsage(Text::tr("--tail takes a number, or -1 for all"), *command);
         }
     }
     if (parser.isSet(u"hours"_s)) {

@@ -29,6 +29,10 @@ struct Arguments
     bool isConfirmed = false; ///< --yes
     bool isDestroy = false; ///< plan --destroy
     bool isExpired = false; ///< destroy --expired
+    bool isAll = false;
+    bool follows = false;
+    bool isPrevious = false;
+    std::optional<int> tail; ///< so many of the last; -1 = all
     [[nodiscard]] bool isLab() const { return provider == QLatin1StringView("lab"); }
 };
 

@@ -21,6 +21,11 @@ namespace castello::cli {
 [[nodiscard]] Async<int> destroy(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> adopt(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> status(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> health(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> events(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> logs(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> top(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> operate(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> kubeconfig(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> snapshot(
@@ -83,6 +88,8 @@ namespace castello::cli {
 [[nodiscard]] Async<int> labAddVm(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labCloneVm(
+    Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> labMishap(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labOutage(
     Arguments arguments, const Console *console, std::stop_token stop);

@@ -61,6 +61,16 @@ Async<SitePointer> openSite(Arguments arguments, OpenedCastle opened, std::stop_
         opened.castle, opened.document.fileName(), *keys, ProviderLogins(askCode), stop);
 }
 
+Async<SitePointer> openLivingCastle(
+    Arguments arguments, const Console *console, std::stop_token stop)
+{
+    auto opened = openCastle(arguments.positional.first(), *console, Plan::Purpose::Destroy);
+    if (!opened) {
+        co_return std::unexpected(opened.error());
+    }
+    co_return co_await openSite(arguments, *std::move(opened), stop);
+}
+
 Async<SitePointer> openFiles(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
     if (arguments.isLab() || hasAssignedAddresses(opened.castle)) {

@@ -37,6 +37,11 @@ struct OpenedCastle
 [[nodiscard]] Async<SitePointer> openSite(
     Arguments arguments, OpenedCastle opened, std::stop_token stop);
 
+/// The same of the file that the arguments name first, for looking inside: what would not keep it
+/// from being destroyed does not stand in the way.
+[[nodiscard]] Async<SitePointer> openLivingCastle(
+    Arguments arguments, const Console *console, std::stop_token stop);
+
 /// The same for what needs no provider: a castle's own are not contacted.
 [[nodiscard]] Async<SitePointer> openFiles(
     Arguments arguments, OpenedCastle opened, std::stop_token stop);

@@ -31,6 +31,12 @@ target_sources(castello_engine PRIVATE
     flux/longhorn.cpp
     flux/workloads.cpp
     folders.cpp
+    health/healthnews.cpp
+    health/healthrecords.cpp
+    health/healthwatch.cpp
+    health/logreader.cpp
+    health/lookout.cpp
+    health/operations.cpp
     keystores.cpp
     lease.cpp
     machines/clusteraccess.cpp

@@ -18,7 +18,7 @@ namespace castello {
 
 namespace {
 
-void add(ObservedWorld &world, const QString &provider, ProviderWorld &&seen)
+void add(ObservedWorld &world, const QString &provider, const ProviderWorld &seen)
 {
     world.vms += seen.vms;
     world.hosts.insert(seen.hosts);
@@ -35,21 +35,20 @@ void add(ObservedWorld &world, const QString &provider, ProviderWorld &&seen)
     }
 }
 
-Async<void> observeProviders(SitePointer site,
-    std::optional<ObservedWorld> before,
-    ObservedWorld *world,
-    std::stop_token stop)
+Async<ObservedWorld> observeProviders(
+    SitePointer site, std::optional<ObservedWorld> before, std::stop_token stop)
 {
     LookOrder look;
     look.isQuick = before.has_value();
     look.facts = Journal::readOpenFacts(site->stateFolder);
+    QMap<QString, ProviderWorld> worlds;
     for (const auto &[key, provider] : site->providers.asKeyValueRange()) {
         look.known = before ? before->vms : QList<ObservedVm>();
         look.known.removeIf([&key](const ObservedVm &vm) { return vm.host.provider != key; });
         CASTELLO_CO_TRY(seen, provider->observe(look, stop));
-        add(*world, key, std::move(seen));
+        worlds.insert(key, seen);
     }
-    co_return {};
+    co_return worldOf(*site, worlds);
 }
 
 /// The lab is the one server behind all providers, and each of them shows the same VMs: every VM
@@ -76,14 +75,22 @@ void dropRepeated(const Castle &castle, QList<ObservedVm> &vms)
 
 } // namespace
 
+ObservedWorld worldOf(const Site &site, const QMap<QString, ProviderWorld> &seen)
+{
+    ObservedWorld world;
+    for (const auto &[key, told] : seen.asKeyValueRange()) {
+        add(world, key, told);
+    }
+    if (site.isLab && site.providers.size() > 1) {
+        dropRepeated(site.castle, world.vms);
+    }
+    return world;
+}
+
 Async<ClusterPointer> observe(
     SitePointer site, std::optional<ObservedWorld> before, std::stop_token stop)
 {
-    ObservedWorld world;
-    CASTELLO_CO_CHECK(observeProviders(site, before, &world, stop));
-    if (site->isLab && site->providers.size() > 1) {
-        dropRepeated(site->castle, world.vms);
-    }
+    CASTELLO_CO_TRY(world, observeProviders(site, before, stop));
     if (before) {
         world.templates = before->templates;
         world.hasImage = before->hasImage;
@@ -121,10 +128,10 @@ bool hasAssignedAddresses(const Castle &castle)
 
 Async<ClusterPointer> locate(SitePointer site, std::stop_token stop)
 {
-    ObservedWorld world;
-    if (hasAssignedAddresses(site->castle)) {
-        CASTELLO_CO_CHECK(observeProviders(site, {}, &world, stop));
+    if (!hasAssignedAddresses(site->castle)) {
+        co_return std::make_shared<Cluster>(site, ObservedWorld());
     }
+    CASTELLO_CO_TRY(world, observeProviders(site, {}, stop));
     co_return std::make_shared<Cluster>(site, world);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/engine/cluster.h"
+#include "backends/providers/provider.h"
 
 #include <stop_token>
 
@@ -18,6 +19,9 @@ namespace castello {
 /// stays as it was: nothing is to be decided on this.
 [[nodiscard]] Async<ClusterPointer> observe(
     SitePointer site, std::optional<ObservedWorld> before, std::stop_token stop);
+
+/// What several providers said, by their keys, as one world.
+[[nodiscard]] ObservedWorld worldOf(const Site &site, const QMap<QString, ProviderWorld> &seen);
 
 /// Whether only its providers know where the castle's machines and its endpoint are.
 [[nodiscard]] bool hasAssignedAddresses(const Castle &castle);

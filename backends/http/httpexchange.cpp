@@ -58,6 +58,11 @@ Result<void> HttpExchange::openFiles()
                 m_download.errorString());
         }
         m_parser.setSink([this](QByteArrayView bytes) { save(bytes); });
+    } else if (m_request.onBody) {
+        m_parser.setSink([this](QByteArrayView bytes) {
+            extendDeadline();
+            m_request.onBody(bytes);
+        });
     }
     return {};
 }

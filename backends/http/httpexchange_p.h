@@ -15,9 +15,9 @@
 
 namespace castello {
 
-/// One request on its own connection, from dialling to the last byte. With a file the deadline
-/// begins anew whenever something of it has moved. Lives in the coroutine frame
-/// of HttpClient::send, which awaits done().
+/// One request on its own connection, from dialling to the last byte. With a file or `onBody` the
+/// deadline begins anew whenever something of it has moved. Lives in the coroutine frame of
+/// HttpClient::send, which awaits done().
 class HttpExchange : public QObject
 {
 public:

@@ -50,6 +50,8 @@ struct HttpRequest
     std::optional<HttpFile> upload {}; ///< follows `body`
     QByteArray tail {}; ///< follows `upload`
     std::optional<HttpFile> download {}; ///< takes the body of a successful answer; is overwritten
+    /// Takes it in pieces instead, as they come.
+    std::function<void(QByteArrayView bytes)> onBody {};
 
     /// Whether repeating it cannot change anything (RFC 9110 9.2.1).
     [[nodiscard]] bool isRead() const { return method == "GET" || method == "HEAD"; }

@@ -8,5 +8,6 @@ target_sources(castello_kubernetes PRIVATE
     kubernetesdrain.cpp
     kubernetesjson.cpp
     kubernetesobjects.cpp
+    kubernetesstreams.cpp
 )
 target_link_libraries(castello_kubernetes PUBLIC castello_http)

@@ -5,6 +5,8 @@
 #include "backends/http/formencoding.h"
 #include "backends/kubernetes/kubernetesjson.h"
 
+#include <QJsonDocument>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -21,8 +23,11 @@ Async<HttpResponse> askKubernetes(KubernetesRoute route, HttpRequest request, st
     co_return response;
 }
 
-Async<QJsonArray> listKubernetes(
-    KubernetesRoute route, QByteArray target, QString fieldSelector, std::stop_token stop)
+Async<QJsonArray> listKubernetes(KubernetesRoute route,
+    QByteArray target,
+    QString fieldSelector,
+    std::stop_token stop,
+    QString *version)
 {
     QJsonArray items;
     QString next;
@@ -45,8 +50,23 @@ Async<QJsonArray> listKubernetes(
             items.append(item);
         }
         next = (*page)["metadata"_L1]["continue"_L1].toString();
+        if (version != nullptr) {
+            *version = (*page)["metadata"_L1]["resourceVersion"_L1].toString();
+        }
     } while (!next.isEmpty());
     co_return items;
+}
+
+Async<void> patchKubernetes(
+    KubernetesRoute route, QByteArray target, QJsonObject patch, std::stop_token stop)
+{
+    HttpRequest request;
+    request.method = "PATCH";
+    request.target = target;
+    request.headers = {HttpHeader {"Content-Type", "application/merge-patch+json"}};
+    request.body = QJsonDocument(patch).toJson(QJsonDocument::Compact);
+    CASTELLO_CO_CHECK(askKubernetes(route, request, stop));
+    co_return {};
 }
 
 Async<QList<KubernetesPod>> listPodsOn(

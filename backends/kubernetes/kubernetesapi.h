@@ -7,6 +7,7 @@
 #include "backends/kubernetes/kubernetestypes.h"
 
 #include <QJsonArray>
+#include <QJsonObject>
 
 #include <memory>
 
@@ -26,8 +27,16 @@ struct KubernetesRoute
     KubernetesRoute route, HttpRequest request, std::stop_token stop);
 
 /// Every item of a list, page after page. `target` has no query yet; `fieldSelector` may be empty.
-[[nodiscard]] Async<QJsonArray> listKubernetes(
-    KubernetesRoute route, QByteArray target, QString fieldSelector, std::stop_token stop);
+/// `version`, where given, is told the list's resourceVersion.
+[[nodiscard]] Async<QJsonArray> listKubernetes(KubernetesRoute route,
+    QByteArray target,
+    QString fieldSelector,
+    std::stop_token stop,
+    QString *version = nullptr);
+
+/// A JSON merge patch of one object.
+[[nodiscard]] Async<void> patchKubernetes(
+    KubernetesRoute route, QByteArray target, QJsonObject patch, std::stop_token stop);
 
 [[nodiscard]] Async<QList<KubernetesPod>> listPodsOn(
     KubernetesRoute route, QString kubernetesNode, std::stop_token stop);

@@ -9,8 +9,6 @@
 #include "backends/kubernetes/kubernetesjson.h"
 #include "model/base/text.h"
 
-#include <QJsonDocument>
-
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -75,18 +73,6 @@ Async<std::optional<KubernetesNode>> readOne(
         [](const QJsonObject &object) { return std::optional(toKubernetesNode(object)); });
 }
 
-Async<void> patchObject(
-    KubernetesRoute route, QString name, QJsonObject patch, std::stop_token stop)
-{
-    HttpRequest request;
-    request.method = "PATCH";
-    request.target = kAllObjects + '/' + percentEncode(name);
-    request.headers = {HttpHeader {"Content-Type", "application/merge-patch+json"}};
-    request.body = QJsonDocument(patch).toJson(QJsonDocument::Compact);
-    CASTELLO_CO_CHECK(askKubernetes(route, request, stop));
-    co_return {};
-}
-
 Async<void> remove(KubernetesRoute route, QString name, std::stop_token stop)
 {
     HttpRequest request;
@@ -125,33 +111,35 @@ KubernetesClient::KubernetesClient(
 
 Async<void> KubernetesClient::readyz(std::stop_token stop) const
 {
-    return askReady({m_http, m_patience}, stop);
+    return askReady(route(), stop);
 }
 
 Async<QString> KubernetesClient::version(std::stop_token stop) const
 {
-    return askVersion({m_http, m_patience}, stop);
+    return askVersion(route(), stop);
 }
 
 Async<QList<KubernetesNode>> KubernetesClient::kubernetesNodes(std::stop_token stop) const
 {
-    return listAll({m_http, m_patience}, stop);
+    return listAll(route(), stop);
 }
 
 Async<std::optional<KubernetesNode>> KubernetesClient::kubernetesNode(
     QString name, std::stop_token stop) const
 {
-    return readOne({m_http, m_patience}, name, stop);
+    return readOne(route(), name, stop);
 }
 
 Async<void> KubernetesClient::cordon(QString kubernetesNode, std::stop_token stop) const
 {
-    return patchObject({m_http, m_patience}, kubernetesNode, cordonPatch(true), stop);
+    return patchKubernetes(
+        route(), kAllObjects + '/' + percentEncode(kubernetesNode), cordonPatch(true), stop);
 }
 
 Async<void> KubernetesClient::uncordon(QString kubernetesNode, std::stop_token stop) const
 {
-    return patchObject({m_http, m_patience}, kubernetesNode, cordonPatch(false), stop);
+    return patchKubernetes(
+        route(), kAllObjects + '/' + percentEncode(kubernetesNode), cordonPatch(false), stop);
 }
 
 Async<void> KubernetesClient::drain(QString kubernetesNode,
@@ -161,24 +149,19 @@ Async<void> KubernetesClient::drain(QString kubernetesNode,
     std::function<void(DrainProgress)> onProgress,
     std::stop_token stop) const
 {
-    return drainKubernetesNode({m_http, m_patience},
-        kubernetesNode,
-        scope,
-        std::move(clock),
-        limit,
-        std::move(onProgress),
-        stop);
+    return drainKubernetesNode(
+        route(), kubernetesNode, scope, std::move(clock), limit, std::move(onProgress), stop);
 }
 
 Async<void> KubernetesClient::deleteKubernetesNode(
     QString kubernetesNode, std::stop_token stop) const
 {
-    return remove({m_http, m_patience}, kubernetesNode, stop);
+    return remove(route(), kubernetesNode, stop);
 }
 
 KubernetesObjects KubernetesClient::objects() const
 {
-    return KubernetesObjects({m_http, m_patience});
+    return KubernetesObjects(route());
 }
 
 } // namespace castello

@@ -59,6 +59,8 @@ public:
 
     /// Everything else that the API keeps.
     [[nodiscard]] KubernetesObjects objects() const;
+    /// For kubernetesstreams.h, and what else takes one.
+    [[nodiscard]] KubernetesRoute route() const { return {m_http, m_patience}; }
 
 private:
     static constexpr std::chrono::milliseconds kPatience {15'000};

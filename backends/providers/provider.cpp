@@ -19,6 +19,11 @@ Async<void> Provider::adopt(Machine, ObservedVm vm, OwnershipClaim, std::stop_to
             .arg(vm.host.provider));
 }
 
+Async<QList<EndedTask>> Provider::endedTasks(QList<HostRef>, QDateTime, std::stop_token) const
+{
+    co_return QList<EndedTask>();
+}
+
 QString Provider::adviceOnUnseenVm() const
 {
     return QCoreApplication::translate(

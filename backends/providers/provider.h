@@ -59,6 +59,7 @@ struct LookOrder
     QList<ObservedVm> known {}; ///< as they were then: what looks the same need not be read again
     /// For a display only: what no list tells stays as it was.
     bool isQuick = false;
+    bool wantsTasks = true; ///< without them, a quick look at what has not changed is one request
     QList<JournalFact> facts {}; ///< that an interrupted run left
 };
 
@@ -74,6 +75,15 @@ struct ProviderWorld
     QList<TemplateVm> templates {};
     QStringList resources {};
     QString endpoint {};
+};
+
+/// What a provider did.
+struct EndedTask : ObservedTask
+{
+    QString id; ///< no other task there has it
+    QString type; ///< in the provider's own word
+    QString who;
+    QString failure; ///< its own words; empty = it went well
 };
 
 /// What destroyed machines left behind.
@@ -120,6 +130,9 @@ public:
     /// default refused.
     [[nodiscard]] virtual Async<void> adopt(
         Machine machine, ObservedVm vm, OwnershipClaim claim, std::stop_token stop) const;
+    /// What was done on these hosts since then, as far as it remembers. By default nothing.
+    [[nodiscard]] virtual Async<QList<EndedTask>> endedTasks(
+        QList<HostRef> hosts, QDateTime since, std::stop_token stop) const;
     /// Which release it runs, once it was observed; may be empty.
     [[nodiscard]] virtual QString release() const { return {}; }
     /// What brings a VM that is to be adopted into sight, translated.

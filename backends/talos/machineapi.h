@@ -4,6 +4,7 @@
 
 #include "backends/async/async.h"
 #include "backends/talos/talostypes.h"
+#include "model/health/loglines.h"
 #include "model/plan/trouble.h"
 
 #include <QUuid>
@@ -32,6 +33,13 @@ public:
     [[nodiscard]] virtual Async<TalosStage> stage(std::stop_token stop) const = 0;
     /// Services and containers of static pods that do not run, with their last words.
     [[nodiscard]] virtual Async<QList<Trouble>> troubles(std::stop_token stop) const = 0;
+    [[nodiscard]] virtual Async<QList<TalosService>> services(std::stop_token stop) const = 0;
+    /// The last `tail` lines (-1 = all) of a service's or container's log, or all of the kernel's
+    /// (none for 0); with `follows` also what comes, until the machine goes down. Errors: also
+    /// Timeout, when nothing came for a minute: a machine that died says nothing either.
+    [[nodiscard]] virtual Async<void> log(
+        LogSource source, int tail, bool follows, TakePiece take, std::stop_token stop) const
+        = 0;
     /// Another one after each start. Source: the kernel's Documentation/admin-guide/sysctl/kernel.
     [[nodiscard]] virtual Async<QString> bootId(std::stop_token stop) const = 0;
     /// The SMBIOS UUID, in which the machine's identity stands.

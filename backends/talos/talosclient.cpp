@@ -193,6 +193,18 @@ Async<QList<Trouble>> TalosClient::troubles(std::stop_token stop) const
     return askForTroubles(m_connection, stop);
 }
 
+Async<QList<TalosService>> TalosClient::services(std::stop_token stop) const
+{
+    return askForServices(m_connection, std::move(stop));
+}
+
+Async<void> TalosClient::log(
+    LogSource source, int tail, bool follows, TakePiece take, std::stop_token stop) const
+{
+    return streamLog(
+        m_connection, std::move(source), tail, follows, std::move(take), std::move(stop));
+}
+
 Async<QString> TalosClient::bootId(std::stop_token stop) const
 {
     return readBootId(m_connection, stop);

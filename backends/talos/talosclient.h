@@ -27,6 +27,12 @@ public:
     [[nodiscard]] Async<TalosVersion> version(std::stop_token stop) const override;
     [[nodiscard]] Async<TalosStage> stage(std::stop_token stop) const override;
     [[nodiscard]] Async<QList<Trouble>> troubles(std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<TalosService>> services(std::stop_token stop) const override;
+    [[nodiscard]] Async<void> log(LogSource source,
+        int tail,
+        bool follows,
+        TakePiece take,
+        std::stop_token stop) const override;
     [[nodiscard]] Async<QString> bootId(std::stop_token stop) const override;
     [[nodiscard]] Async<QUuid> systemUuid(std::stop_token stop) const override;
     [[nodiscard]] Async<QList<TalosDisk>> disks(std::stop_token stop) const override;

@@ -7,7 +7,7 @@
 #include "machine_client.grpc.qpb.h"
 #include "model/yaml/yamljson.h"
 
-#include <ranges>
+#include <QTimeZone>
 
 namespace castello {
 
@@ -17,47 +17,54 @@ namespace {
 
 using MachineCalls = talosapi::machine::MachineService::Client;
 
-/// One that is started again and again spends most of its time as `Running`: then the error before
-/// that counts. Source: Talos v1.13.9 machined, system/runner/restart.
-std::optional<Trouble> troubleOf(const talosapi::machine::ServiceInfo &service)
+constexpr std::chrono::seconds kLongestSilence {60};
+
+TalosService toService(const talosapi::machine::ServiceInfo &info)
 {
-    const auto &events = service.events().events();
-    const bool isRunning = service.state() == u"Running";
-    if (service.state() == u"Finished" || service.state() == u"Skipped"
-        || (isRunning && service.health().healthy())) {
-        return std::nullopt;
+    TalosService service {info.id_proto(), info.state()};
+    if (!info.health().unknown()) {
+        service.isHealthy = info.health().healthy();
     }
-    for (const auto &event : events | std::views::reverse | std::views::take(isRunning ? 3 : 1)) {
-        if (event.msg().startsWith(u"Error running")) {
-            return Trouble {service.id_proto(), event.state(), event.msg()};
-        }
+    service.healthMessage = info.health().lastMessage();
+    for (const auto &event : info.events().events()) {
+        const QDateTime time = QDateTime::fromSecsSinceEpoch(event.ts().seconds(), QTimeZone::UTC);
+        service.events.append(
+            {time.addMSecs(event.ts().nanos() / 1'000'000), event.state(), event.msg()});
     }
-    if (isRunning && service.health().unknown()) {
-        return std::nullopt;
-    }
-    return Trouble {service.id_proto(),
-        service.state(),
-        events.isEmpty() ? service.health().lastMessage() : events.last().msg()};
+    return service;
 }
 
-/// `pod` is empty for a service. Source: Talos v1.13.9 internal/pkg/containers/cri,
-/// parseContainerDisplay.
+/// Source: Talos v1.13.9 internal/pkg/containers/cri, parseContainerDisplay.
+talosapi::machine::LogsRequest logsRequest(const LogSource &source, int tail, bool follows)
+{
+    const bool isService = source.kind == LogSource::Kind::Service;
+    talosapi::machine::LogsRequest request;
+    request.setNamespace_(isService ? u"system"_s : u"k8s.io"_s);
+    request.setId_proto(
+        isService ? source.name : u"%1/%2:%3"_s.arg(source.space, source.pod, source.name));
+    request.setDriver(isService ? 0 : 1);
+    request.setFollow(follows);
+    request.setTailLines(tail);
+    return request;
+}
+
+/// `pod` is `NAMESPACE/NAME`, or empty for a service.
 Async<Trouble> withLastLogLine(
     TalosConnectionPointer connection, Trouble trouble, QString pod, std::stop_token stop)
 {
-    talosapi::machine::LogsRequest request;
-    request.setNamespace_(pod.isEmpty() ? u"system"_s : u"k8s.io"_s);
-    request.setId_proto(pod.isEmpty() ? trouble.part : pod + u':' + trouble.part);
-    request.setDriver(pod.isEmpty() ? 0 : 1);
-    request.setTailLines(1);
-    const auto pieces = co_await callStream<talosapi::common::Data>(
-        connection, &MachineCalls::Logs, request, stop);
-    if (!pieces && pieces.error().error.code == ErrorCode::Cancelled) {
-        co_return std::unexpected(pieces.error().error);
-    }
+    const LogSource source {pod.isEmpty() ? LogSource::Kind::Service : LogSource::Kind::Container,
+        {},
+        trouble.part,
+        pod.section(u'/', 0, 0),
+        pod.section(u'/', 1)};
     QByteArray log; // what never started has none
-    for (const auto &piece : pieces.value_or(QList<talosapi::common::Data>())) {
-        log += piece.bytes();
+    const TakePiece take = [&log](QByteArrayView piece) {
+        log += piece;
+        return Result<void>();
+    };
+    const auto read = co_await streamLog(connection, source, 1, false, take, stop);
+    if (!read && read.error().code == ErrorCode::Cancelled) {
+        co_return std::unexpected(read.error());
     }
     if (const QString line = QString::fromUtf8(log).trimmed(); !trouble.words.contains(line)) {
         trouble.words += u" | "_s + line;
@@ -67,7 +74,7 @@ Async<Trouble> withLastLogLine(
 
 } // namespace
 
-Async<QList<Trouble>> askForTroubles(TalosConnectionPointer connection, std::stop_token stop)
+Async<QList<TalosService>> askForServices(TalosConnectionPointer connection, std::stop_token stop)
 {
     CASTELLO_CO_TRY(reply,
         callUnary<talosapi::machine::ServiceListResponse>(connection,
@@ -75,11 +82,56 @@ Async<QList<Trouble>> askForTroubles(TalosConnectionPointer connection, std::sto
             talosapi::common::Empty(),
             Effect::Reads,
             stop));
+    QList<TalosService> services;
+    const auto told = reply.messages().value(0).services();
+    std::ranges::transform(told, std::back_inserter(services), toService);
+    co_return services;
+}
+
+Async<void> streamLog(TalosConnectionPointer connection,
+    LogSource source,
+    int tail,
+    bool follows,
+    TakePiece take,
+    std::stop_token stop)
+{
+    using talosapi::common::Data;
+    if (follows) { // whether it is there at all is not waited for as long
+        if (auto services = co_await askForServices(connection, stop); !services) {
+            Error error = std::move(services).error();
+            error.code = error.code == ErrorCode::Timeout ? ErrorCode::Unreachable
+                                                          : error.code; // no quiet log
+            co_return std::unexpected(error);
+        }
+        auto patient = std::make_shared<TalosConnection>(*connection);
+        patient->patience.read = kLongestSilence;
+        connection = patient;
+    }
+    const bool isKernel = source.kind == LogSource::Kind::Kernel;
+    const std::function<Result<void>(const Data &)> pass = [&take, isKernel](const Data &data) {
+        const bool lacksEnd = isKernel && !data.bytes().endsWith('\n'); // one message each
+        return take(lacksEnd ? data.bytes() + '\n' : data.bytes());
+    };
+    if (isKernel) {
+        talosapi::machine::DmesgRequest request;
+        request.setTail(tail == 0);
+        request.setFollow(follows);
+        CASTELLO_CO_CHECK(
+            callLongStream<Data>(connection, &MachineCalls::Dmesg, request, pass, stop));
+    } else {
+        CASTELLO_CO_CHECK(callLongStream<Data>(
+            connection, &MachineCalls::Logs, logsRequest(source, tail, follows), pass, stop));
+    }
+    co_return {};
+}
+
+Async<QList<Trouble>> askForTroubles(TalosConnectionPointer connection, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(services, askForServices(connection, stop));
     CASTELLO_CO_TRY(pods, inspectStaticPods(connection, stop));
     QList<Trouble> troubles;
-    const auto services = reply.messages().value(0).services();
-    for (const auto &service : services) {
-        const auto trouble = troubleOf(service);
+    for (const TalosService &service : std::as_const(services)) {
+        const auto trouble = service.trouble();
         if (trouble && trouble->words.startsWith(u"Error running")) {
             CASTELLO_CO_TRY(told, withLastLogLine(connection, *trouble, QString(), stop));
             troubles.append(told);

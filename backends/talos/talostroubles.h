@@ -3,9 +3,22 @@
 #pragma once
 
 #include "backends/talos/talosstate.h"
+#include "model/health/loglines.h"
 #include "model/plan/trouble.h"
 
 namespace castello {
+
+/// MachineApi::services
+[[nodiscard]] Async<QList<TalosService>> askForServices(
+    TalosConnectionPointer connection, std::stop_token stop);
+
+/// MachineApi::log
+[[nodiscard]] Async<void> streamLog(TalosConnectionPointer connection,
+    LogSource source,
+    int tail,
+    bool follows,
+    TakePiece take,
+    std::stop_token stop);
 
 /// MachineApi::troubles
 [[nodiscard]] Async<QList<Trouble>> askForTroubles(

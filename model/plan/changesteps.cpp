@@ -251,10 +251,8 @@ bool isStuck(const PlanDraft &draft, const Machine &machine, Remedy remedy)
         && (machine.role == MachineRole::Worker || isOnlySilentMember(draft, machine));
 }
 
-void addRestart(StepChain &chain, const Machine &machine, const QList<Difference> &differences)
+void addStart(StepChain &chain, const Machine &machine)
 {
-    chain.then(StepKind::ShutDownVm);
-    addVmChanges(chain, differences);
     chain.then(StepKind::StartVm);
     chain.then(StepKind::AwaitTalos);
     if (machine.role == MachineRole::ControlPlane) {
@@ -281,7 +279,9 @@ QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> 
         chain.then(StepKind::CordonAndDrain, {kubernetes}, {u"drain"_s});
     }
     if (remedy == Remedy::Restart) {
-        addRestart(chain, machine, differences);
+        chain.then(StepKind::ShutDownVm);
+        addVmChanges(chain, differences);
+        addStart(chain, machine);
     } else {
         addVmChanges(chain, differences);
     }
@@ -340,6 +340,41 @@ Result<void> chooseRemade(PlanDraft &draft)
     }
     const auto others = requireOthers(draft);
     return others ? requireTurns(draft) : others;
+}
+
+Result<Plan> planRestart(const Castle &castle,
+    const ObservedWorld &world,
+    const QString &name,
+    const QStringList &takers)
+{
+    PlanDraft draft(castle, world, Plan::Purpose::Deploy);
+    const auto machine = std::ranges::find(draft.wanted, name, &Machine::name);
+    if (machine == draft.wanted.end() || !draft.isFinished(machine->id) || moves(draft, *machine)) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 has no VM that is surely ours and as the castle places it; look at the "
+                     "plan, and deploy first")
+                .arg(name));
+    }
+    const ObservedVm &vm = *draft.findVm(machine->id);
+    const ObservedMachine seen = world.machines.value(machine->id);
+    draft.places.insert(machine->id, vm.ref());
+    const bool isDrained = std::ranges::any_of(draft.wanted, [&](const Machine &other) {
+        return other.id != machine->id && runsWorkloads(castle, other.role)
+            && takers.contains(other.name);
+    });
+    StepChain chain(draft, *machine);
+    if (isDrained) {
+        chain.then(StepKind::CordonAndDrain);
+    }
+    if (vm.isRunning) {
+        chain.then(StepKind::ShutDownVm);
+    }
+    addStart(chain, *machine);
+    chain.then(StepKind::AwaitReady);
+    if (isDrained || seen.isCordonedByUs) {
+        chain.then(StepKind::Uncordon);
+    }
+    return draft.plan;
 }
 
 bool startsWithShutdown(const PlanDraft &draft, const Machine &machine)

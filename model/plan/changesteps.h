@@ -31,4 +31,11 @@ void addVmChanges(StepChain &chain, const QList<Difference> &differences);
 /// Call it last.
 void addChanges(PlanDraft &draft);
 
+/// One machine is restarted as a deploy would do it, and nothing else; one that is off is only
+/// started. It is drained where a machine among `takers` runs workloads. Errors: Conflict.
+[[nodiscard]] Result<Plan> planRestart(const Castle &castle,
+    const ObservedWorld &world,
+    const QString &name,
+    const QStringList &takers);
+
 } // namespace castello

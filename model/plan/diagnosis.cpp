@@ -170,6 +170,94 @@ const QList<FailureSignature> &signatures()
     return known;
 }
 
+/// Of what people run on a cluster; these go before the others where no step waits.
+/// Source: the messages of kubelet, kube-scheduler and the API server 1.34, containerd 2 and
+/// Flux 2.9.
+const QList<FailureSignature> &workloadSignatures()
+{
+    static const QList<FailureSignature> known {
+        {{},
+            R"(\[InvalidImageName|\[(ErrImagePull|ImagePullBackOff)\].*(not found|NotFound|manifest unknown))",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "The registry has no image of this name and tag."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Correct the image where it is written, in the castle or in Git, or push it to the "
+                "registry.")},
+        {{},
+            R"(\[(ErrImagePull|ImagePullBackOff)\].*(access denied|[Uu]nauthorized|403 Forbidden))",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The registry refuses the image: it is private, or its name is wrong."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Check the name; a private image needs a login (sources) or an imagePullSecret.")},
+        {{},
+            R"(\[OOMKilled)",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "The container was killed because it ran out of memory."),
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Raise its memory limit, or give the machine more memory.")},
+        {{},
+            R"(\[CreateContainerConfigError)",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The container needs a Secret or ConfigMap that is not there, or may not run as "
+                "its user."),
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Add what the message names to the workloads repository.")},
+        {{},
+            R"(\[(CrashLoopBackOff|Error|StartError|RunContainerError|CreateContainerError)\])",
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "The container exits right after it starts."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The log of its previous run (“castello logs --previous”) says why; mend its "
+                "settings or its image.")},
+        {{},
+            R"(\[Unschedulable\].*PersistentVolumeClaim)",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "The pod waits for a volume that nobody provides."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "See that the claim names a storage class that exists, and that Longhorn is "
+                "healthy.")},
+        {{},
+            R"(\[Unschedulable)",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "No machine has room for the pod, or those that have are cordoned or tainted."),
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Lower its requests, uncordon a machine, or add a worker.")},
+        {{},
+            R"(violates PodSecurity)",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Pod Security forbids these pods in their namespace."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Let them ask for less, or make the namespace privileged (privileged: true in a "
+                "chart).")},
+        {{},
+            R"(\[AuthenticationFailed|\[GitOperationFailed\].*(authenticat|knownhosts))",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The Git server refuses the cluster's key, or shows another key of its own."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Register the key that “castello deploy-key” prints at the repository, then "
+                "deploy.")},
+        {{},
+            R"(\[GitOperationFailed)",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The cluster does not reach the Git repository or its branch."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "See that the Git server is up, and that the machines' DNS and gateway lead "
+                "there.")},
+        {{},
+            R"(\[(BuildFailed|ArtifactFailed|ReconciliationFailed))",
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "What stands in Git cannot be applied."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Mend the file that the message names, or revert the last commit; “castello flux "
+                "doctor” checks the repository.")},
+        {{},
+            R"(\[(HealthCheckFailed|InstallFailed|UpgradeFailed|RollbackSucceeded|RetriesExceeded))",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "What Flux applied did not become ready in time."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Mend the workload that the message names, then run “castello flux reconcile”.")},
+    };
+    return known;
+}
+
 bool fits(const FailureSignature &signature, const Step &step, const Error &error)
 {
     const bool isItsStep = signature.steps.isEmpty() || signature.steps.contains(step.kind);
@@ -209,6 +297,17 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
         translated(QT_TRANSLATE_NOOP("castello::Diagnosis", "The cause is not known.")),
         translated(QT_TRANSLATE_NOOP(
             "castello::Diagnosis", "See what the step said, and the VM's console."))};
+}
+
+std::optional<Diagnosis> diagnose(const Trouble &trouble)
+{
+    const Error said {ErrorCode::Unexpected, {}, u'\n' + trouble.toString(), {}};
+    for (const FailureSignature &signature : workloadSignatures() + signatures()) {
+        if (signature.steps.isEmpty() && fits(signature, {}, said)) {
+            return Diagnosis {translated(signature.cause), translated(signature.remedy)};
+        }
+    }
+    return std::nullopt;
 }
 
 QString withTalosWords(const QString &condition, const QStringList &unmetConditions)

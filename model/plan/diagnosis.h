@@ -4,6 +4,7 @@
 
 #include "model/base/error.h"
 #include "model/plan/plan.h"
+#include "model/plan/trouble.h"
 
 namespace castello {
 
@@ -31,6 +32,10 @@ struct FailureSignature
 /// added to a failure whose own message says what to do.
 /// Sources: issue threads of Talos, Proxmox providers and Longhorn, named in diagnosis.cpp.
 [[nodiscard]] std::optional<Diagnosis> diagnose(const Step &step, const Error &error);
+
+/// The same for what does not run in a living castle: a service, a container, an object of Flux.
+/// Nothing when no signature fits.
+[[nodiscard]] std::optional<Diagnosis> diagnose(const Trouble &trouble);
 
 /// Where Talos's own words begin in the condition of a wait.
 inline constexpr QLatin1StringView kTalosWords {"[Talos: "};

@@ -6,6 +6,8 @@
 
 #include <QJsonArray>
 
+#include <ranges>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -23,6 +25,25 @@ QString Trouble::toString() const
     const QString said = withoutClearSecrets(words).simplified().left(kLongest);
     QString line = u"%1 [%2]"_s.arg(part, state) + (said.isEmpty() ? said : u": "_s + said);
     return line.removeIf([](QChar letter) { return letter.category() == QChar::Other_Control; });
+}
+
+// One that is started again and again spends most of its time as `Running`: then the error before
+// that counts. Source: Talos v1.13.9 machined, system/runner/restart.
+std::optional<Trouble> TalosService::trouble() const
+{
+    const bool isRunning = state == u"Running";
+    if (state == u"Finished" || state == u"Skipped" || (isRunning && isHealthy.value_or(false))) {
+        return std::nullopt;
+    }
+    for (const Event &event : events | std::views::reverse | std::views::take(isRunning ? 3 : 1)) {
+        if (event.message.startsWith(u"Error running")) {
+            return Trouble {id, event.state, event.message};
+        }
+    }
+    if (isRunning && !isHealthy.has_value()) {
+        return std::nullopt;
+    }
+    return Trouble {id, state, events.isEmpty() ? healthMessage : events.last().message};
 }
 
 QList<Trouble> containerTroubles(const QJsonObject &podStatus)

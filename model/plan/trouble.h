@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QDateTime>
 #include <QJsonObject>
 #include <QList>
 #include <QString>
+
+#include <optional>
 
 namespace castello {
 
@@ -21,6 +24,30 @@ struct Trouble
     [[nodiscard]] QString toString() const;
 
     friend bool operator==(const Trouble &, const Trouble &) = default;
+};
+
+/// A service of a Talos machine.
+struct TalosService
+{
+    struct Event
+    {
+        QDateTime time;
+        QString state;
+        QString message;
+
+        friend bool operator==(const Event &, const Event &) = default;
+    };
+
+    QString id;
+    QString state; ///< `Running`, `Waiting`, `Finished`
+    std::optional<bool> isHealthy {}; ///< nothing = it has no health check, or does not run
+    QString healthMessage {};
+    QList<Event> events {}; ///< the last 64 since the machine started, oldest first
+
+    /// Nothing when it runs, or has done its work.
+    [[nodiscard]] std::optional<Trouble> trouble() const;
+
+    friend bool operator==(const TalosService &, const TalosService &) = default;
 };
 
 /// The containers of a pod that are not ready. Source: Kubernetes core/v1 PodStatus.

@@ -136,9 +136,18 @@ Async<int> labCloneVm(Arguments arguments, const Console *console, std::stop_tok
     co_return 0;
 }
 
+Async<int> labMishap(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
+    CASTELLO_CO_CHECK(
+        lab.addMishap(arguments.positional.first(), arguments.positional.value(1), stop));
+    console->print(Text::tr("“castello health FILE --provider lab” shows what comes of it."));
+    co_return 0;
+}
+
 Async<int> labOutage(Arguments arguments, const Console *console, std::stop_token stop)
 {
-    const QString host = arguments.positional.at(0);
+    const QString host = arguments.positional.at(0).section(u'/', -1); // also `home/pve`
     const QString text = arguments.positional.value(1, u"120"_s);
     bool isNumber = false;
     const std::chrono::seconds duration(text.toInt(&isNumber));

@@ -170,6 +170,13 @@ Async<void> LabClient::cloneVm(int source, int newVmid, QString name, std::stop_
         stop);
 }
 
+Async<void> LabClient::addMishap(QString kind, QString subject, std::stop_token stop) const
+{
+    return tell(m_socketPath,
+        {{u"request"_s, u"mishap"_s}, {u"kind"_s, kind}, {u"subject"_s, subject}},
+        stop);
+}
+
 Async<void> LabClient::loseHost(
     QString host, std::chrono::seconds duration, std::stop_token stop) const
 {

@@ -137,6 +137,8 @@ public:
     /// The host loses its power, for so long in the lab's time; 0 = for good.
     [[nodiscard]] Async<void> loseHost(
         QString host, std::chrono::seconds duration, std::stop_token stop) const;
+    /// Something goes wrong in its clusters: see guests/mishaps.h.
+    [[nodiscard]] Async<void> addMishap(QString kind, QString subject, std::stop_token stop) const;
     /// A new, empty world, whose servers run that release of Proxmox VE (`8.3`); empty = as before.
     [[nodiscard]] Async<void> reset(std::stop_token stop, QString release = {}) const;
     [[nodiscard]] Async<void> stop(std::stop_token stop) const;

@@ -15,15 +15,19 @@ target_sources(castello_lab_guests PRIVATE
     flux/letsencrypt.cpp
     flux/kustomizecontroller.cpp
     flux/longhorn.cpp
+    flux/longhornvolumes.cpp
     flux/sourcecontroller.cpp
     etcdarchive.cpp
     etcdcalls.cpp
     etcdcluster.cpp
+    guestlogs.cpp
     guestpark.cpp
     guesttrouble.cpp
     kubernetescluster.cpp
     machinecalls.cpp
+    mishaps.cpp
     objects/conditions.cpp
+    objects/eventrecorder.cpp
     objects/fieldownership.cpp
     objects/objectkinds.cpp
     objects/objectstore.cpp

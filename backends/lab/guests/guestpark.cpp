@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/guestpark.h"
 
+#include "backends/lab/guests/flux/longhornvolumes.h"
+#include "backends/lab/guests/guestlogs.h"
+
 #include <QUrl>
 
 #include <algorithm>
@@ -182,13 +185,12 @@ void GuestPark::settle()
     settleClusters();
     for (const auto &[vmid, machine] : m_machines) {
         machine->tickKubelet(*this);
+        noteServiceEvents(*machine, now());
     }
     for (const auto &cluster : m_clusters) {
         if (cluster->isServing) {
-            cluster->kubernetes.tick(now());
-            const bool hasMachine = std::ranges::contains(
-                cluster->kubernetes.members(), KubernetesNode::Ready::Yes, &KubernetesNode::ready);
-            cluster->workloads.tick(cluster->objects, hasMachine, now());
+            cluster->kubernetes.tick(now(), mishaps);
+            cluster->workloads.tick(cluster->objects, cluster->kubernetes, mishaps, now());
             QList<LabelledMachine> labelled;
             for (const auto &[vmid, machine] : m_machines) {
                 const auto &config = machine->disk().config;
@@ -204,8 +206,11 @@ void GuestPark::settle()
                 }
                 return hosts;
             });
+            cluster->flux.isGitAway = mishaps.hits(Mishap::GitAway);
             cluster->flux.tick(cluster->objects, git, now(), labelled);
-            cluster->certificates.tick(cluster->objects, letsEncrypt, now());
+            cluster->certificates.tick(cluster->objects, letsEncrypt, now(), mishaps);
+            keepLonghornVolumes(cluster->objects, cluster->kubernetes, mishaps, now());
+            cluster->events.tick(cluster->objects, cluster->kubernetes, now());
         }
     }
     finishInstallations();

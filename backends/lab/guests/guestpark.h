@@ -6,6 +6,7 @@
 #include "backends/lab/core/scheduler.h"
 #include "backends/lab/guests/endpoint.h"
 #include "backends/lab/guests/etcdarchive.h"
+#include "backends/lab/guests/mishaps.h"
 #include "backends/lab/guests/taloscluster.h"
 #include "backends/lab/guests/talosimage.h"
 #include "backends/lab/guests/talosmachine.h"
@@ -34,6 +35,7 @@ public:
     /// Whether a machine that starts can set its clock; without the time it joins nobody.
     bool hasTimeServers = true;
     QList<GuestTrouble> troubles; ///< of one part the first counts
+    Mishaps mishaps;
     /// When set, all that machines reach: registries, by the URL of their API.
     std::optional<QMap<QString, HouseRegistry>> closedHouse;
     /// What clusters read their repositories from; null = no Git server is reached.

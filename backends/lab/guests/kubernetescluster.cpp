@@ -3,6 +3,7 @@
 #include "backends/lab/guests/kubernetescluster.h"
 
 #include <QCryptographicHash>
+#include <QHash>
 #include <QUuid>
 
 #include <algorithm>
@@ -19,6 +20,7 @@ constexpr auto kFlannelDelay = 20s;
 constexpr auto kCiliumDelay = 70s;
 constexpr auto kGrace = 40s; ///< the controller manager's node-monitor-grace-period
 constexpr int kDnsReplicas = 2;
+constexpr auto kToleration = 300s; ///< of a lost machine, as the API server gives it to every pod
 const QString kDns = u"kube-dns"_s;
 
 } // namespace
@@ -27,7 +29,7 @@ KubernetesCluster::KubernetesCluster(PodNetwork network)
     : m_network(network)
 {
     for (int i = 0; i < kDnsReplicas; ++i) {
-        addPod(kDns, Pod::Owner::ReplicaSet, {});
+        addPod({kDns, Pod::Owner::ReplicaSet, u"coredns-7859998f6"_s});
     }
 }
 
@@ -43,33 +45,32 @@ void KubernetesCluster::registerNode(const KubernetesNodeInfo &info, Scheduler::
     object.info = info;
     object.resourceVersion = nextVersion();
     object.uid = makeUid(info.name);
-    object.created = object.readySince = object.lastHeartbeat = now;
+    object.created = object.readySince = object.diskPressureSince = object.lastHeartbeat = now;
     object.network = Delayed(m_network == PodNetwork::Cilium ? kCiliumDelay : kFlannelDelay);
     m_members.append(object);
     if (m_network != PodNetwork::None) {
-        addPod(m_network == PodNetwork::Cilium ? u"cilium"_s : u"kube-flannel"_s,
-            Pod::Owner::DaemonSet,
-            info.name);
+        addPod({m_network == PodNetwork::Cilium ? u"cilium"_s : u"kube-flannel"_s}, info.name);
     }
     if (m_network != PodNetwork::Cilium) { // which does its work
-        addPod(u"kube-proxy"_s, Pod::Owner::DaemonSet, info.name);
+        addPod({u"kube-proxy"_s}, info.name);
     }
     if (info.isControlPlane) {
         for (const auto &app :
             {u"kube-apiserver"_s, u"kube-controller-manager"_s, u"kube-scheduler"_s}) {
-            addPod(app, Pod::Owner::Machine, info.name);
+            addPod({app, Pod::Owner::Machine}, info.name);
         }
     }
 }
 
-void KubernetesCluster::heartbeat(const QString &name, Scheduler::Time now)
+void KubernetesCluster::heartbeat(const QString &name, Scheduler::Time now, bool hasApiServer)
 {
     if (KubernetesNode *object = find(name)) {
         object->lastHeartbeat = now;
+        object->hasApiServer = hasApiServer;
     }
 }
 
-void KubernetesCluster::tick(Scheduler::Time now)
+void KubernetesCluster::tick(Scheduler::Time now, const Mishaps &mishaps)
 {
     m_now = now;
     for (KubernetesNode &object : m_members) {
@@ -80,8 +81,69 @@ void KubernetesCluster::tick(Scheduler::Time now)
             !isAlive         ? KubernetesNode::Ready::Unknown
                 : hasNetwork ? KubernetesNode::Ready::Yes
                              : KubernetesNode::Ready::No);
+        const bool hadPressure = object.diskPressure.isOn();
+        if (object.diskPressure.update(mishaps.hits(Mishap::FullDisk, object.info.name), now)
+            != hadPressure) {
+            object.diskPressureSince = now;
+            object.resourceVersion = nextVersion();
+        }
+        if (!isAlive && now - object.readySince >= kToleration) {
+            replacePods([&object](const Pod &pod) {
+                return pod.owner == Pod::Owner::ReplicaSet
+                    && pod.kubernetesNode == object.info.name;
+            });
+        }
     }
     placePods();
+    tickPods(mishaps);
+}
+
+void KubernetesCluster::tickPods(const Mishaps &mishaps)
+{
+    QHash<QString, bool> ready; // whether it has its API server
+    for (const KubernetesNode &object : std::as_const(m_members)) {
+        if (object.ready == KubernetesNode::Ready::Yes) {
+            ready.insert(object.info.name, object.hasApiServer);
+        }
+    }
+    for (Pod &pod : m_pods) {
+        pod.isNoisy = mishaps.hits(Mishap::NoisyLog, pod.image);
+        const bool mayRun = pod.app == u"kube-apiserver" ? ready.value(pod.kubernetesNode)
+                                                         : ready.contains(pod.kubernetesNode);
+        if (pod.isReady != (pod.failure == Pod::Failure::None && mayRun)) {
+            pod.isReady = !pod.isReady;
+            pod.readySince = m_now;
+            pod.resourceVersion = nextVersion();
+        }
+    }
+}
+
+int KubernetesCluster::keepReplicas(const PodTemplate &wanted, int replicas)
+{
+    const auto isIts
+        = [&wanted](const Pod &pod) { return pod.app == wanted.app && pod.space == wanted.space; };
+    const bool fails = wanted.failure != Pod::Failure::None;
+    int old = 0;
+    int current = 0;
+    const auto goes = [&](const Pod &pod) {
+        return isIts(pod)
+            && (pod.replicaSet == wanted.replicaSet
+                    ? ++current > replicas
+                    : !fails || pod.failure != Pod::Failure::None || ++old > replicas);
+    };
+    if (m_pods.removeIf(goes) > 0) {
+        m_lastRemoval = nextVersion();
+    }
+    for (; current < (old > 0 ? std::min(replicas, 1) : replicas); ++current) {
+        addPod(wanted);
+    }
+    for (Pod &pod : m_pods) {
+        if (isIts(pod) && pod.replicaSet == wanted.replicaSet && pod.failure != wanted.failure) {
+            pod.failure = wanted.failure;
+            pod.resourceVersion = nextVersion();
+        }
+    }
+    return fails ? std::min(old, replicas) : replicas;
 }
 
 void KubernetesCluster::setReady(KubernetesNode &object, KubernetesNode::Ready ready)
@@ -95,6 +157,8 @@ void KubernetesCluster::setReady(KubernetesNode &object, KubernetesNode::Ready r
 
 void KubernetesCluster::placePods()
 {
+    const bool hasWorkers = std::ranges::any_of(
+        m_members, [](const KubernetesNode &it) { return !it.info.isControlPlane; });
     for (Pod &pod : m_pods) {
         if (!pod.kubernetesNode.isEmpty()) {
             continue;
@@ -102,11 +166,13 @@ void KubernetesCluster::placePods()
         const KubernetesNode *best = nullptr;
         qsizetype fewest = 0;
         for (const KubernetesNode &object : std::as_const(m_members)) {
-            if (object.ready != KubernetesNode::Ready::Yes || object.isUnschedulable) {
+            if (object.ready != KubernetesNode::Ready::Yes || object.isUnschedulable
+                || (object.info.isControlPlane && hasWorkers && pod.app != kDns)) {
                 continue;
             }
             const auto there = std::ranges::count_if(m_pods, [&](const Pod &other) {
-                return other.app == pod.app && other.kubernetesNode == object.info.name;
+                return other.space == pod.space && other.owner == pod.owner
+                    && other.kubernetesNode == object.info.name;
             });
             if (!best || there < fewest) {
                 best = &object;
@@ -150,14 +216,8 @@ bool KubernetesCluster::removeNode(const QString &name)
         == 0) {
         return false;
     }
-    const auto lost = std::ranges::count_if(m_pods, [&](const Pod &pod) {
-        return pod.kubernetesNode == name && pod.owner == Pod::Owner::ReplicaSet;
-    });
-    m_pods.removeIf([&](const Pod &pod) { return pod.kubernetesNode == name; });
-    for (int i = 0; i < lost; ++i) {
-        addPod(kDns, Pod::Owner::ReplicaSet, {});
-    }
-    nextVersion();
+    replacePods([&name](const Pod &pod) { return pod.kubernetesNode == name; });
+    m_lastRemoval = nextVersion();
     return true;
 }
 
@@ -168,25 +228,38 @@ bool KubernetesCluster::evict(const QString &name)
         return false;
     }
     const Pod old = *found;
-    m_pods.erase(found);
-    addPod(
-        old.app, old.owner, old.owner == Pod::Owner::ReplicaSet ? QString() : old.kubernetesNode);
+    replacePods([&old](const Pod &pod) { return pod.uid == old.uid; });
+    if (old.owner != Pod::Owner::ReplicaSet) {
+        addPod(old, old.kubernetesNode);
+    }
     return true;
 }
 
-void KubernetesCluster::addPod(const QString &app, Pod::Owner owner, const QString &kubernetesNode)
+void KubernetesCluster::replacePods(const std::function<bool(const Pod &)> &goes)
+{
+    QList<Pod> gone;
+    std::ranges::copy_if(std::as_const(m_pods), std::back_inserter(gone), goes);
+    if (m_pods.removeIf(goes) > 0) {
+        m_lastRemoval = nextVersion();
+    }
+    for (const Pod &pod : std::as_const(gone)) {
+        if (pod.owner == Pod::Owner::ReplicaSet) {
+            addPod(pod);
+        }
+    }
+}
+
+void KubernetesCluster::addPod(const PodTemplate &made, const QString &kubernetesNode)
 {
     Pod pod;
-    pod.app = app;
-    pod.owner = owner;
+    static_cast<PodTemplate &>(pod) = made;
     pod.kubernetesNode = kubernetesNode;
     pod.resourceVersion = nextVersion();
-    pod.uid = makeUid(app);
-    pod.created = m_now;
-    const QString suffix = pod.uid.left(5);
-    pod.name = owner == Pod::Owner::Machine ? app + u'-' + kubernetesNode
-        : owner == Pod::Owner::ReplicaSet   ? u"coredns-7859998f6-"_s + suffix
-                                            : app + u'-' + suffix;
+    pod.uid = makeUid(made.app);
+    pod.created = pod.readySince = m_now;
+    pod.name = made.owner == Pod::Owner::Machine
+        ? made.app + u'-' + kubernetesNode
+        : (made.replicaSet.isEmpty() ? made.app : made.replicaSet) + u'-' + pod.uid.left(5);
     m_pods.append(pod);
 }
 

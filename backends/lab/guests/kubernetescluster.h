@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/lab/guests/delayed.h"
+#include "backends/lab/guests/mishaps.h"
 #include "backends/lab/guests/podnetwork.h"
 #include "model/base/units.h"
 #include "model/net/ipaddress.h"
@@ -25,6 +26,7 @@ struct KubernetesNodeInfo
     int cores = 1;
     Mebibytes memory;
     QMap<QString, QString> labels {}; ///< of its machine config
+    Mebibytes systemDisk {};
 };
 
 struct KubernetesNode
@@ -40,22 +42,40 @@ struct KubernetesNode
     Scheduler::Time readySince {}; ///< when `ready` last changed
     Scheduler::Time lastHeartbeat {};
     Delayed network;
+    bool hasApiServer = true; ///< of a control plane: it is not ready without its own etcd
+    /// Source: the kubelet's evictionMonitoringPeriod.
+    Delayed diskPressure {std::chrono::seconds(10)};
+    Scheduler::Time diskPressureSince {}; ///< when it last came or went
 };
 
-struct Pod
+/// What a controller makes its pods from.
+struct PodTemplate
 {
     enum class Owner { DaemonSet, ReplicaSet, Machine };
-    QString name;
-    QString app; ///< label k8s-app and name of the DaemonSet
+    enum class Failure { None, MissingImage, Crashing };
+    QString app; ///< label k8s-app and name of the DaemonSet or Deployment
     Owner owner = Owner::DaemonSet;
+    QString replicaSet {};
+    QString space = QStringLiteral("kube-system");
+    QString container = app;
+    QString image = app;
+    QStringList claims {};
+    Failure failure = Failure::None;
+};
+
+struct Pod : PodTemplate
+{
+    QString name;
     QString uid;
     quint64 resourceVersion = 0;
     QString kubernetesNode; ///< empty while it waits for one
     Scheduler::Time created {};
+    bool isReady = false;
+    bool isNoisy = false;
+    Scheduler::Time readySince {}; ///< when isReady last changed
 };
 
-/// What a cluster's etcd holds for Kubernetes: its nodes and the pods of the system, all in
-/// kube-system.
+/// What a cluster's etcd holds for Kubernetes: its nodes and pods.
 class KubernetesCluster
 {
 public:
@@ -64,9 +84,12 @@ public:
     /// A kubelet starts: makes its object with the DaemonSets' and static pods, or finds it.
     void registerNode(const KubernetesNodeInfo &info, Scheduler::Time now);
     /// A kubelet lives. Nothing when its object was deleted: a kubelet registers at its start only.
-    void heartbeat(const QString &name, Scheduler::Time now);
+    void heartbeat(const QString &name, Scheduler::Time now, bool hasApiServer = true);
     /// Moves readiness on and finds places for pods that wait.
-    void tick(Scheduler::Time now);
+    void tick(Scheduler::Time now, const Mishaps &mishaps = {});
+    /// As a Deployment rolls out: pods of an older template go once those of this one run, of which
+    /// there is only one meanwhile. Returns how many of its pods do not fail.
+    int keepReplicas(const PodTemplate &wanted, int replicas);
     bool setUnschedulable(const QString &name, bool isUnschedulable);
     /// An empty value takes the annotation away. False when there is no such object.
     bool annotate(const QString &name, const QString &key, const QString &value);
@@ -80,9 +103,14 @@ public:
     [[nodiscard]] const QList<Pod> &pods() const { return m_pods; }
     [[nodiscard]] const Pod *findPod(const QString &name) const;
     [[nodiscard]] quint64 resourceVersion() const { return m_resourceVersion; }
+    /// As ObjectStore::lastRemoval.
+    [[nodiscard]] quint64 lastRemoval() const { return m_lastRemoval; }
 
 private:
-    void addPod(const QString &app, Pod::Owner owner, const QString &kubernetesNode);
+    void addPod(const PodTemplate &made, const QString &kubernetesNode = {});
+    /// Those of a ReplicaSet come anew, and wait for a place.
+    void replacePods(const std::function<bool(const Pod &)> &goes);
+    void tickPods(const Mishaps &mishaps);
     void setReady(KubernetesNode &object, KubernetesNode::Ready ready);
     void placePods();
     KubernetesNode *find(const QString &name);
@@ -92,6 +120,7 @@ private:
     QList<KubernetesNode> m_members;
     QList<Pod> m_pods;
     quint64 m_resourceVersion = 100;
+    quint64 m_lastRemoval = 0;
     Scheduler::Time m_now {};
     PodNetwork m_network;
 };

@@ -30,6 +30,8 @@ QStringList rolesFor(MachineMethod method)
         return {kAdmin, kOperator, kReader, kEtcdBackup};
     case MachineMethod::EtcdSnapshot:
         return {kAdmin, kOperator, kEtcdBackup};
+    case MachineMethod::Dmesg:
+    case MachineMethod::Events:
     case MachineMethod::Hostname:
     case MachineMethod::List:
     case MachineMethod::Logs:
@@ -267,15 +269,6 @@ QList<ServiceState> services(const TalosMachine &machine)
         }
     }
     return list;
-}
-
-CallResult<QByteArray> lastLogLine(const TalosMachine &machine, const QString &id)
-{
-    const QString line = machine.session().troubles.value(id.section(u':', -1)).lastLogLine;
-    if (line.isEmpty()) {
-        return refuse(CallCode::Unknown, u"container \"%1\" not found"_s.arg(id));
-    }
-    return line.toUtf8() + '\n';
 }
 
 } // namespace castello::lab

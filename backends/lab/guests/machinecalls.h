@@ -16,6 +16,7 @@ enum class MachineMethod {
     ApplyConfiguration,
     Bootstrap,
     Copy,
+    Dmesg,
     EtcdForfeitLeadership,
     EtcdLeaveCluster,
     EtcdMemberList,
@@ -23,6 +24,7 @@ enum class MachineMethod {
     EtcdRemoveMember,
     EtcdSnapshot,
     EtcdStatus,
+    Events,
     Hostname,
     Kubeconfig,
     Read,
@@ -77,8 +79,5 @@ struct ServiceState
     QString lastEvent {};
 };
 [[nodiscard]] QList<ServiceState> services(const TalosMachine &machine);
-
-/// Of a service, or of `NAMESPACE/POD:CONTAINER`. Errors: Unknown (it has written none).
-[[nodiscard]] CallResult<QByteArray> lastLogLine(const TalosMachine &machine, const QString &id);
 
 } // namespace castello::lab

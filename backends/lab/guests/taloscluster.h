@@ -7,6 +7,7 @@
 #include "backends/lab/guests/flux/certmanager.h"
 #include "backends/lab/guests/flux/fluxcontrollers.h"
 #include "backends/lab/guests/kubernetescluster.h"
+#include "backends/lab/guests/objects/eventrecorder.h"
 #include "backends/lab/guests/objects/workloadcontrollers.h"
 
 namespace castello::lab {
@@ -24,6 +25,7 @@ struct TalosCluster
     WorkloadControllers workloads {};
     FluxControllers flux {};
     CertManager certificates {};
+    EventRecorder events {};
 };
 
 } // namespace castello::lab

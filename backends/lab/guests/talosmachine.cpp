@@ -222,7 +222,7 @@ void TalosMachine::tickKubelet(GuestPark &park)
         s.isRegistered = true;
     }
     if (reachesApi && s.isRegistered) {
-        known->kubernetes.heartbeat(hostname(), park.now());
+        known->kubernetes.heartbeat(hostname(), park.now(), isApiServerUp());
     }
     s.wasReady = s.wasReady || unmetConditions(park).isEmpty();
 }
@@ -271,6 +271,7 @@ KubernetesNodeInfo TalosMachine::kubernetesNodeInfo() const
     info.labels = m_disk.config->labels;
     info.cores = m_hardware.cores;
     info.memory = m_hardware.memory;
+    info.systemDisk = m_hardware.disks.value(u"scsi0"_s);
     return info;
 }
 

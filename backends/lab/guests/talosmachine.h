@@ -56,6 +56,15 @@ struct ResetOrder
     bool wipesEphemeral = true; ///< etcd's data
 };
 
+/// A service came into another state.
+struct ServiceEvent
+{
+    Scheduler::Time time;
+    QString service;
+    QString state;
+    QString message;
+};
+
 /// What runs, from one start to the next.
 struct MachineSession
 {
@@ -82,6 +91,8 @@ struct MachineSession
     QMap<QString, GuestTrouble> troubles; ///< by part
     std::optional<MachineConfig> beforeTrial; ///< comes back a minute after `--mode=try`
     Delayed trial {std::chrono::minutes(1)};
+    QList<ServiceEvent> events; ///< oldest first
+    QMap<QString, ServiceEvent> lastEvents; ///< by service
 };
 
 /// One VM that runs Talos.

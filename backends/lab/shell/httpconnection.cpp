@@ -107,6 +107,10 @@ bool HttpConnection::readBody()
 
 void HttpConnection::answer(const HttpResponse &response)
 {
+    if (response.more) {
+        goOn(response);
+        return;
+    }
     m_requestCount++;
     const QByteArray wish = m_request->header("Connection").toLower();
     const bool keepsAlive = !response.closesConnection && wish != "close"
@@ -125,6 +129,32 @@ void HttpConnection::answer(const HttpResponse &response)
     m_idle.start();
     // Not at once: the next request may lie in the buffer, and a handler may answer from within.
     QMetaObject::invokeMethod(this, &HttpConnection::read, Qt::QueuedConnection);
+}
+
+void HttpConnection::goOn(HttpResponse response)
+{
+    constexpr std::chrono::milliseconds kPause {100};
+    constexpr qint64 kMostUnread = 1 << 20;
+    const auto chunk = [](const QByteArray &bytes) -> QByteArray {
+        return QByteArray::number(bytes.size(), 16) + "\r\n" + bytes + "\r\n";
+    };
+    m_isClosing = true;
+    m_socket->write(writeHttpResponse(response, false, true)
+        + (response.body.isEmpty() ? QByteArray() : chunk(response.body)));
+    auto *timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, [this, timer, chunk, more = std::move(response.more)] {
+        const bool hasRoom
+            = m_socket->bytesToWrite() + m_socket->encryptedBytesToWrite() < kMostUnread;
+        const auto bytes = hasRoom ? more() : QByteArray();
+        if (!bytes) {
+            timer->stop();
+            m_socket->write(chunk({}));
+            m_socket->disconnectFromHost();
+        } else if (!bytes->isEmpty()) {
+            m_socket->write(chunk(*bytes));
+        }
+    });
+    timer->start(kPause);
 }
 
 void HttpConnection::refuse(int status, const QByteArray &reason)

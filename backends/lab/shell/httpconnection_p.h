@@ -28,6 +28,8 @@ private:
     [[nodiscard]] bool readBody();
     [[nodiscard]] qsizetype maximumBody() const; ///< of this request
     void answer(const HttpResponse &response);
+    /// Keeps the connection until the answer has ended, and closes it then.
+    void goOn(HttpResponse response);
     /// Answers a request that no handler shall see, in plain text, and closes.
     void refuse(int status, const QByteArray &reason);
 

@@ -63,6 +63,9 @@ QByteArray writeHttpResponse(const HttpResponse &response, bool keepsAlive, bool
         QDateTime::currentDateTimeUtc(), QStringLiteral("ddd, dd MMM yyyy hh:mm:ss 'GMT'"));
     text += "Connection: " + QByteArray(keepsAlive ? "Keep-Alive" : "close") + "\r\n";
     text += "Date: " + date.toLatin1() + "\r\n";
+    if (response.more) {
+        return text + "Transfer-Encoding: chunked\r\n\r\n";
+    }
     text += "Content-Length: " + QByteArray::number(response.body.size()) + "\r\n\r\n";
     return withBody ? text + response.body : text;
 }

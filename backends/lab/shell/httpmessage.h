@@ -6,6 +6,7 @@
 #include <QList>
 #include <QSslCertificate>
 
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -41,13 +42,15 @@ struct HttpResponse
     QByteArray body;
     bool closesConnection = false; ///< besides what the server closes by its options
     bool isLost = false; ///< nothing is written, the connection is closed
+    /// Of an answer that goes on: asked again and again for what has come since; nothing = its end.
+    std::function<std::optional<QByteArray>()> more {};
 };
 
 /// Reads request line and header fields from a block that ends with the empty line. Nothing when it
 /// is no HTTP.
 [[nodiscard]] std::optional<HttpRequest> parseHttpHead(const QByteArray &head);
 
-/// The answer's bytes; `withBody` is false for HEAD.
+/// The answer's bytes; `withBody` is false for HEAD. Of one that goes on, its head alone.
 [[nodiscard]] QByteArray writeHttpResponse(
     const HttpResponse &response, bool keepsAlive, bool withBody);
 

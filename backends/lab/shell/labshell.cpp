@@ -183,6 +183,7 @@ const QMap<QString, LabShell::Control> &LabShell::controls()
         {u"withhold"_s, &LabShell::withhold},
         {u"scenario"_s, &LabShell::setScenario},
         {u"trouble"_s, &LabShell::addTrouble},
+        {u"mishap"_s, &LabShell::addMishap},
         {u"outage"_s, &LabShell::beginOutage},
         {u"secretRead"_s, &LabShell::secretRead},
         {u"secretWrite"_s, &LabShell::secretWrite},
@@ -342,6 +343,21 @@ QJsonObject LabShell::addTrouble(const QJsonObject &request)
         request[u"state"].toString(),
         request[u"words"].toString(),
         request[u"log"].toString()});
+    return {};
+}
+
+/// `{kind, subject}`: see Mishaps; the kind `none` ends them all.
+QJsonObject LabShell::addMishap(const QJsonObject &request)
+{
+    const QString kind = request[u"kind"].toString();
+    if (kind == u"none") {
+        m_universe->guests.mishaps = {};
+    } else if (Mishaps::names().contains(kind)) {
+        m_universe->guests.mishaps.add(Mishaps::names()[kind], request[u"subject"].toString());
+    } else {
+        return failed(u"The lab plays these mishaps: %1; none ends them."_s.arg(
+            Mishaps::names().keys().join(u", "_s)));
+    }
     return {};
 }
 

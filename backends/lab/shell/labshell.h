@@ -70,6 +70,7 @@ private:
     [[nodiscard]] QJsonObject setScenario(const QJsonObject &request);
     [[nodiscard]] QJsonObject beginOutage(const QJsonObject &request);
     [[nodiscard]] QJsonObject addTrouble(const QJsonObject &request);
+    [[nodiscard]] QJsonObject addMishap(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRead(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretWrite(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRemove(const QJsonObject &request);

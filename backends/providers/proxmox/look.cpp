@@ -151,8 +151,10 @@ Async<ProviderWorld> lookAt(ProxmoxPointer cluster, LookOrder look, std::stop_to
     CASTELLO_CO_CHECK(lookAtVms(cluster, look, &world, stop));
     QStringList hosts;
     std::ranges::transform(cluster->hosts, std::back_inserter(hosts), &HostRef::host);
-    const auto tasks = co_await cluster->client->runningTasks(hosts, stop);
-    world.tasks = tasks.value_or(QList<ObservedTask>()); // for people: does without
+    if (look.wantsTasks) {
+        const auto tasks = co_await cluster->client->runningTasks(hosts, stop);
+        world.tasks = tasks.value_or(QList<ObservedTask>()); // for people: does without
+    }
     if (!look.isQuick) {
         CASTELLO_CO_CHECK(lookForTemplates(cluster, &world, stop));
         CASTELLO_CO_CHECK(lookForImages(cluster, &world, stop));

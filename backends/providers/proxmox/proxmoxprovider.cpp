@@ -197,6 +197,12 @@ Async<void> ProxmoxProvider::adopt(
     return adoptVm(m_cluster, std::move(machine), std::move(vm), std::move(claim), std::move(stop));
 }
 
+Async<QList<EndedTask>> ProxmoxProvider::endedTasks(
+    QList<HostRef> hosts, QDateTime since, std::stop_token stop) const
+{
+    return m_cluster->client->endedTasks(std::move(hosts), std::move(since), std::move(stop));
+}
+
 QString ProxmoxProvider::adviceOnUnseenVm() const
 {
     return QCoreApplication::translate(

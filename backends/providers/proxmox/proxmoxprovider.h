@@ -37,6 +37,8 @@ public:
     {
         return cluster()->release ? cluster()->release->name() : QString();
     }
+    [[nodiscard]] Async<QList<EndedTask>> endedTasks(
+        QList<HostRef> hosts, QDateTime since, std::stop_token stop) const override;
     [[nodiscard]] QString adviceOnUnseenVm() const override;
     [[nodiscard]] Async<QStringList> settle(
         QList<JournalFact> facts, Plan::Purpose purpose, std::stop_token stop) const override;

@@ -4,12 +4,15 @@
 
 #include "backends/lab/guests/etcdcalls.h"
 #include "backends/lab/guests/face/kubeconfigarchive.h"
+#include "backends/lab/guests/guestlogs.h"
 #include "backends/lab/guests/machinecalls.h"
 #include "backends/lab/guests/resources/resources.h"
 #include "backends/talos/configdifference.h"
 #include "backends/talos/etcddata.h"
 #include "backends/talos/kubeconfigarchive.h"
 #include "backends/talos/talosresource.h"
+
+#include <QTimeZone>
 
 #include <algorithm>
 
@@ -66,6 +69,40 @@ public:
                 return troubles;
             },
             stop);
+    }
+
+    Async<QList<TalosService>> services(std::stop_token stop) const override
+    {
+        return ask<QList<TalosService>>(
+            MachineMethod::ServiceList,
+            Effect::Reads,
+            u"ServiceList"_s,
+            [](GuestPark &, const lab::TalosMachine &machine) {
+                QList<TalosService> all;
+                for (const lab::ServiceState &it : lab::services(machine)) {
+                    all.append({it.id,
+                        it.state,
+                        it.isHealthUnknown ? std::nullopt : std::optional(it.isHealthy)});
+                    for (const lab::ServiceEvent &event : machine.session().events) {
+                        if (event.service == it.id) {
+                            const auto time = QDateTime::fromMSecsSinceEpoch(
+                                event.time.time_since_epoch().count(), QTimeZone::UTC);
+                            all.last().events.append({time, event.state, event.message});
+                        }
+                    }
+                }
+                return all;
+            },
+            stop);
+    }
+
+    Async<void> log(LogSource source,
+        int tail,
+        bool follows,
+        TakePiece take,
+        std::stop_token stop) const override
+    {
+        return followLog(*this, std::move(source), tail, follows, std::move(take), std::move(stop));
     }
 
     Async<QString> bootId(std::stop_token stop) const override
@@ -326,6 +363,35 @@ private:
     {
         CASTELLO_CO_TRY(bytes, std::move(asked));
         co_return take(bytes);
+    }
+
+    static Async<void> followLog(GuestMachine self,
+        LogSource source,
+        int tail,
+        bool follows,
+        TakePiece take,
+        std::stop_token stop)
+    {
+        const Work<lab::GuestLog> read = [source](
+                                             GuestPark &park, const lab::TalosMachine &machine) {
+            const QString pod
+                = source.pod.isEmpty() ? QString() : u"%1/%2:"_s.arg(source.space, source.pod);
+            return source.kind == LogSource::Kind::Kernel
+                ? lab::kernelLog(machine)
+                : lab::machineLog(park, machine, pod + source.name);
+        };
+        for (std::optional<qint64> next;;) {
+            CASTELLO_CO_TRY(log,
+                self.ask<lab::GuestLog>(MachineMethod::Logs, Effect::Reads, u"Logs"_s, read, stop));
+            const qint64 start = next.value_or(
+                log.startOfTail(source.kind == LogSource::Kind::Kernel && tail != 0 ? -1 : tail));
+            const auto taken = take(log.from(start).join());
+            if (!follows || !taken) {
+                co_return taken;
+            }
+            next = log.end;
+            co_await Nap(self.m_wire->scheduler, std::chrono::seconds(1), stop);
+        }
     }
 
     static Async<void> refused(Error error) { co_return std::unexpected(std::move(error)); }

@@ -3,7 +3,7 @@
 #include "tests/backends/engine/guestnetwork.h"
 
 #include "backends/http/httpclient.h"
-#include "backends/lab/guests/face/kubernetesapi.h"
+#include "backends/lab/guests/face/kuberneteswatch.h"
 #include "tests/backends/engine/guestmachine.h"
 
 namespace castello::test {
@@ -30,11 +30,32 @@ public:
             QString::fromLatin1(request.method),
             QString::fromLatin1(request.target));
         const auto answer = [self = *this, request] { return self.answer(request); };
-        return carry<HttpResponse>(m_wire, call, effect, answer, std::move(stop));
+        return takeIn(
+            m_wire, carry<lab::HttpResponse>(m_wire, call, effect, answer, stop), request, stop);
     }
 
 private:
-    [[nodiscard]] Result<HttpResponse> answer(const HttpRequest &request) const
+    static Async<HttpResponse> takeIn(GuestWirePointer wire,
+        Async<lab::HttpResponse> asked,
+        HttpRequest request,
+        std::stop_token stop)
+    {
+        CASTELLO_CO_TRY(answer, std::move(asked));
+        const HttpResponse response {
+            answer.status, QString::fromLatin1(answer.reason), {}, answer.body};
+        const bool isStreamed = request.onBody && response.isSuccess();
+        for (std::optional<QByteArray> piece = answer.body; isStreamed && piece;
+            piece = answer.more ? answer.more() : std::nullopt) {
+            request.onBody(*piece);
+            co_await Nap(wire->scheduler, std::chrono::seconds(answer.more ? 1 : 0), stop);
+            if (stop.stop_requested()) {
+                co_return failure(ErrorCode::Cancelled, u"cancelled"_s);
+            }
+        }
+        co_return response;
+    }
+
+    [[nodiscard]] Result<lab::HttpResponse> answer(const HttpRequest &request) const
     {
         const lab::Endpoint *endpoint = m_wire->find(m_endpoint);
         const lab::TalosMachine *machine
@@ -49,12 +70,7 @@ private:
         for (const HttpHeader &header : request.headers) {
             asked.headers.append({header.name, header.value});
         }
-        const lab::HttpResponse response = lab::answerKubernetes(asked,
-            *machine->disk().cluster,
-            machine->disk().config->kubernetesVersion,
-            m_wire->park.now());
-        return HttpResponse {
-            response.status, QString::fromLatin1(response.reason), {}, response.body};
+        return lab::serveKubernetes(asked, m_wire->park, endpoint->vmid);
     }
 
     GuestWirePointer m_wire;

@@ -28,14 +28,18 @@ struct ScriptedMachine
               std::move(script))
     { }
 
+    [[nodiscard]] TalosClient client(TalosPatience patience = {}) const
+    {
+        return {{u"10.0.0.5"_s, kTalosApiPort},
+            TalosMaintenance(),
+            std::make_shared<ToLoopback>(server.port()),
+            patience};
+    }
+
     [[nodiscard]] Async<QList<Trouble>> troubles(
         TalosPatience patience = {}, std::stop_token stop = {}) const
     {
-        return TalosClient({u"10.0.0.5"_s, kTalosApiPort},
-            TalosMaintenance(),
-            std::make_shared<ToLoopback>(server.port()),
-            patience)
-            .troubles(std::move(stop));
+        return client(patience).troubles(std::move(stop));
     }
 
     ScriptedGrpcServer server;
@@ -121,6 +125,31 @@ private Q_SLOTS:
             (QStringList {u"etcd [Preparing]: Running pre state"_s,
                 u"kubelet [Waiting]: Error running kubelet"_s,
                 u"api [CrashLoopBackOff]: back-off | exec format error"_s}));
+    }
+
+    void followsTheKernelUntilItIsCancelled()
+    {
+        const ScriptedMachine machine([](const QByteArray &method, const QByteArray &request) {
+            talosapi::common::Data data;
+            data.setBytes("kern: info: one message without its line break");
+            GrpcReply reply = method.endsWith("Dmesg") ? replyOf(data) : unwell(method, request);
+            reply.isSilent = method.endsWith("Dmesg") && !request.isEmpty(); // follow
+            return reply;
+        });
+        std::stop_source stop;
+        QByteArray log;
+        const TakePiece take = [&](QByteArrayView piece) {
+            log += piece;
+            stop.request_stop();
+            return Result<void>();
+        };
+        QCOMPARE(codeOf(await(machine.client().log({}, -1, true, take, stop.get_token()))),
+            ErrorCode::Cancelled);
+        QVERIFY(log.endsWith("line break\n"));
+        QCOMPARE(codeOf(await(ScriptedMachine(silent)
+                         .client({std::chrono::seconds(1)})
+                         .log({}, -1, true, take, {}))),
+            ErrorCode::Unreachable);
     }
 
     void isRefused()

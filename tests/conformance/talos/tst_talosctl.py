@@ -24,10 +24,10 @@ class Talosctl(SampleCase):
                                    SOPS_AGE_KEY=identity)
         assert opened.code == 0, opened
 
-    def talosctl(self, line, machine=151, code=0):
+    def talosctl(self, line, machine=151, code=0, before=()):
         port = self.bench.control(request="resolve", host=f"192.168.1.{machine}", port=50000)["port"]
         place = ["--talosconfig", "talosconfig", "-e", f"127.0.0.1:{port}", "-n", "127.0.0.1"]
-        outcome = self.ok(self.bench.run_raw(["talosctl", *line.split(), *place]), code)
+        outcome = self.ok(self.bench.run_raw([*before, "talosctl", *line.split(), *place]), code)
         return outcome.out + outcome.err
 
     def test_1_questions(self):
@@ -45,6 +45,25 @@ class Talosctl(SampleCase):
                             ("extensionstatuses", "iscsi-tools")):
             with self.subTest(kind):
                 self.assertIn(words, self.talosctl(f"get {kind} -o yaml", 155))
+
+    def test_2_sees_what_castello_sees(self):
+        def ours(command, *arguments):
+            outcome = self.bench.run(command, self.castle, *on_lab(*arguments, "--json"))
+            return [json.loads(line) for line in outcome.out.splitlines()]
+
+        for name, line in (("controlplane-1/etcd", "logs etcd"), ("controlplane-1", "dmesg")):
+            words = [told["line"].split(" ", 1)[1] for told in ours("logs", name, "--tail", "-1")]
+            theirs = self.talosctl(line).splitlines()
+            self.assertTrue(words and all(theirs[at].endswith(text) for at, text in enumerate(words)), name)
+        self.assertEqual(self.talosctl("logs etcd --tail 0"), "")
+        members = {line.split()[3] for line in self.talosctl("get members").splitlines()[1:]}
+        self.assertEqual(members, {item["name"] for item in ours("health")[0]["items"] if item["kind"] == "machine"})
+        streamed = self.talosctl("events --tail -1", code=124, before=["timeout", "3"])  # it never ends
+        events = ours("events", "controlplane-1/etcd")
+        self.assertTrue(events)
+        for event in events:
+            self.assertIn(event["message"], self.talosctl("service etcd"))
+            self.assertRegex(streamed, rf"etcd +{event['reason'].upper()}: {event['message']}")
 
     def test_3_troubles(self):
         self.bench.control(request="trouble", part="kube-scheduler", state="Error", log="last words")

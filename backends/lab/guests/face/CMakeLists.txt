@@ -31,6 +31,7 @@ target_sources(castello_lab_guests_face PRIVATE
     clientroles.cpp
     guestface.cpp
     kubeconfigarchive.cpp
+    kubeletapi.cpp
     kubernetesapi.cpp
     kubernetesdiscovery.cpp
     kubernetesobjects.cpp
@@ -38,6 +39,7 @@ target_sources(castello_lab_guests_face PRIVATE
     kubernetestable.cpp
     kuberneteswatch.cpp
     machineservice.cpp
+    machinestreams.cpp
     objectsapi.cpp
     servercertificate.cpp
     stateservice.cpp

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/kubernetesapi.h"
 
+#include "backends/lab/guests/face/kubeletapi.h"
 #include "backends/lab/guests/face/kubernetesdiscovery.h"
 #include "backends/lab/guests/face/kubernetesobjects.h"
 #include "backends/lab/guests/face/objectsapi.h"
@@ -160,6 +161,9 @@ HttpResponse ResourceCall::members(const QStringList &path)
         return is("GET") ? list(u"Node"_s, items, u"v1"_s) : refusedMethod();
     }
     const KubernetesNode *object = m_cluster.findNode(path.first());
+    if (object && path.sliced(1).join(u'/') == u"proxy/stats/summary") {
+        return answerStatsSummary(m_cluster, *object, m_now);
+    }
     if (!object || path.size() > 1) {
         return missing(u"nodes"_s, path.join(u'/'));
     }
@@ -204,22 +208,27 @@ HttpResponse ResourceCall::patchNode(const QString &name)
 
 HttpResponse ResourceCall::pods(const QString &namespaceName, const QStringList &path)
 {
-    const bool isSystem = namespaceName.isEmpty() || namespaceName == u"kube-system";
+    const auto isWithin = [&namespaceName](const Pod &pod) {
+        return namespaceName.isEmpty() || namespaceName == pod.space;
+    };
     if (path.isEmpty()) {
         const QString onNode = selected(u"spec.nodeName"_s);
         const QString name = selected(u"metadata.name"_s);
         QJsonArray items;
         for (const Pod &pod : m_cluster.pods()) {
-            if (isSystem && (onNode.isEmpty() || pod.kubernetesNode == onNode)
+            if (isWithin(pod) && (onNode.isEmpty() || pod.kubernetesNode == onNode)
                 && (name.isEmpty() || pod.name == name)) {
                 items.append(toJson(pod, m_cluster));
             }
         }
         return is("GET") ? list(u"Pod"_s, items, u"v1"_s) : refusedMethod();
     }
-    const Pod *pod = isSystem ? m_cluster.findPod(path.first()) : nullptr;
-    if (!pod) {
+    const Pod *pod = m_cluster.findPod(path.first());
+    if (!pod || !isWithin(*pod)) {
         return missing(u"pods"_s, path.first());
+    }
+    if (is("GET") && path.value(1) == u"log") {
+        return answerPodLog(m_cluster, *pod, m_query, m_now);
     }
     const bool isEviction = path.size() == 2 && path.at(1) == u"eviction";
     if (is("GET") && path.size() == 1) {

@@ -10,10 +10,9 @@
 namespace castello::lab {
 
 /// One request to a Kubernetes API server, after it is known who asks. `isServing`: etcd answers
-/// it. Played: health, discovery, nodes, pods, eviction and DaemonSets; everything else is kept as
-/// it is written (objectsapi.h). Watches are another's
-/// affair (kuberneteswatch.h) and refused. Shapes and errors: Kubernetes API v1,
-/// gitops/contract 10.
+/// it. Played: health, discovery, nodes, pods, eviction, DaemonSets and kubeletapi.h; everything
+/// else is kept as it is written (objectsapi.h). Watches are another's affair (kuberneteswatch.h)
+/// and refused. Shapes and errors: Kubernetes API v1, gitops/contract 10.
 [[nodiscard]] HttpResponse answerKubernetes(const HttpRequest &request,
     TalosCluster &cluster,
     const QString &kubernetesVersion,

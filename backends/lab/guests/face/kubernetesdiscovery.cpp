@@ -34,6 +34,7 @@ QJsonArray playedResources(const QString &apiVersion)
         objects[u"shortNames"] = QJsonArray {u"no"_s};
         return {objects,
             resource(u"pods"_s, u"Pod"_s, true, {u"delete"_s, u"get"_s, u"list"_s, u"watch"_s}),
+            resource(u"pods/log"_s, u"Pod"_s, true, {u"get"_s}),
             eviction};
     }
     return apiVersion == u"apps/v1"

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/kubernetesobjects.h"
 
-#include <QDateTime>
+#include "backends/lab/guests/objects/conditions.h"
+
 #include <QSet>
-#include <QTimeZone>
 
 #include <algorithm>
 
@@ -16,48 +16,65 @@ namespace {
 
 const QString kSystem = u"kube-system"_s;
 
-QString timeText(Scheduler::Time time)
-{
-    return QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), QTimeZone::UTC)
-        .toString(Qt::ISODate);
-}
-
-QJsonObject condition(const QString &type,
-    const QString &status,
-    const QString &reason,
-    Scheduler::Time since,
-    Scheduler::Time heartbeat)
-{
-    return {{u"type"_s, type},
-        {u"status"_s, status},
-        {u"reason"_s, reason},
-        {u"message"_s, reason},
-        {u"lastTransitionTime"_s, timeText(since)},
-        {u"lastHeartbeatTime"_s, timeText(heartbeat)}};
-}
-
 QJsonArray conditionsOf(const KubernetesNode &object)
 {
     using Ready = KubernetesNode::Ready;
-    const bool isKnown = object.ready != Ready::Unknown;
     QJsonArray conditions;
-    for (const QString &type : {u"MemoryPressure"_s, u"DiskPressure"_s, u"PIDPressure"_s}) {
-        conditions.append(condition(type,
-            isKnown ? u"False"_s : u"Unknown"_s,
-            isKnown ? u"KubeletHasSufficientResources"_s : u"NodeStatusUnknown"_s,
-            object.readySince,
-            object.lastHeartbeat));
-    }
-    conditions.append(condition(u"Ready"_s,
-        object.ready == Ready::Yes      ? u"True"_s
-            : object.ready == Ready::No ? u"False"_s
-                                        : u"Unknown"_s,
-        object.ready == Ready::Yes      ? u"KubeletReady"_s
-            : object.ready == Ready::No ? u"KubeletNotReady"_s
-                                        : u"NodeStatusUnknown"_s,
-        object.readySince,
-        object.lastHeartbeat));
+    const auto add = [&](const QString &type,
+                         bool holds,
+                         const QString &reason,
+                         const QString &message,
+                         Scheduler::Time since) {
+        const bool isKnown = object.ready != Ready::Unknown;
+        conditions.append(QJsonObject {{u"type"_s, type},
+            {u"status"_s,
+                !isKnown    ? u"Unknown"_s
+                    : holds ? u"True"_s
+                            : u"False"_s},
+            {u"reason"_s, isKnown ? reason : u"NodeStatusUnknown"_s},
+            {u"message"_s, isKnown ? message : u"Kubelet stopped posting node status."_s},
+            {u"lastTransitionTime"_s, timeText(since)},
+            {u"lastHeartbeatTime"_s, timeText(since)}}); // it beats in a Lease
+    };
+    const bool isFull = object.diskPressure.isOn();
+    const bool isReady = object.ready == Ready::Yes;
+    add(u"MemoryPressure"_s,
+        false,
+        u"KubeletHasSufficientMemory"_s,
+        u"kubelet has sufficient memory available"_s,
+        object.readySince);
+    add(u"DiskPressure"_s,
+        isFull,
+        isFull ? u"KubeletHasDiskPressure"_s : u"KubeletHasNoDiskPressure"_s,
+        isFull ? u"kubelet has disk pressure"_s : u"kubelet has no disk pressure"_s,
+        std::max(object.diskPressureSince, object.readySince));
+    add(u"Ready"_s,
+        isReady,
+        isReady ? u"KubeletReady"_s : u"KubeletNotReady"_s,
+        isReady ? u"kubelet is posting ready status"_s : u"container runtime network not ready"_s,
+        object.readySince);
     return conditions;
+}
+
+/// Source: the messages of kubelet 1.34. Why a pull failed stands only in its event.
+QJsonObject containerStatusOf(const Pod &pod)
+{
+    const bool runs = pod.failure == Pod::Failure::None;
+    const bool isMissing = pod.failure == Pod::Failure::MissingImage;
+    const QJsonObject waiting {
+        {u"reason"_s, isMissing ? u"ImagePullBackOff"_s : u"CrashLoopBackOff"_s},
+        {u"message"_s,
+            isMissing ? u"Back-off pulling image \"%1\""_s.arg(pod.image)
+                      : u"back-off 10s restarting failed container=%1 pod=%2_%3(%4)"_s.arg(
+                            pod.container, pod.name, pod.space, pod.uid)}};
+    return {{u"name"_s, pod.container},
+        {u"image"_s, pod.image},
+        {u"ready"_s, runs},
+        {u"restartCount"_s, pod.failure == Pod::Failure::Crashing ? 1 : 0},
+        {u"state"_s,
+            runs ? QJsonObject {{u"running"_s,
+                       QJsonObject {{u"startedAt"_s, timeText(pod.created)}}}}
+                 : QJsonObject {{u"waiting"_s, waiting}}}};
 }
 
 QJsonArray taintsOf(const KubernetesNode &object)
@@ -181,29 +198,36 @@ QJsonObject toJson(const KubernetesNode &object)
 QJsonObject toJson(const Pod &pod, const KubernetesCluster &cluster)
 {
     QJsonObject meta = metadata(pod.name, pod.uid, pod.resourceVersion, pod.created);
-    meta[u"namespace"] = kSystem;
+    meta[u"namespace"] = pod.space;
     meta[u"labels"] = QJsonObject {{u"k8s-app"_s, pod.app}};
     meta[u"ownerReferences"] = QJsonArray {ownerOf(pod, cluster)};
     if (pod.owner == Pod::Owner::Machine) {
         meta[u"annotations"] = QJsonObject {{u"kubernetes.io/config.mirror"_s, pod.uid}};
     }
-    const QJsonArray containers {QJsonObject {{u"name"_s, pod.app}, {u"image"_s, pod.app}}};
+    const QJsonArray containers {QJsonObject {{u"name"_s, pod.container}, {u"image"_s, pod.image}}};
     QJsonObject spec {{u"containers"_s, containers}};
-    const KubernetesNode *object = cluster.findNode(pod.kubernetesNode);
-    const bool isRunning = object;
-    const bool isReady = object && object->ready == KubernetesNode::Ready::Yes;
-    if (isRunning) {
+    const bool isPlaced = !pod.kubernetesNode.isEmpty();
+    QJsonObject status = withCondition(
+        {{u"phase"_s,
+            isPlaced && pod.failure != Pod::Failure::MissingImage ? u"Running"_s : u"Pending"_s}},
+        {u"Ready"_s, pod.isReady ? u"True"_s : u"False"_s, {}, {}},
+        pod.readySince);
+    if (isPlaced) {
         spec[u"nodeName"] = pod.kubernetesNode;
+        status[u"containerStatuses"] = QJsonArray {containerStatusOf(pod)};
+    } else {
+        status = withCondition(status,
+            {u"PodScheduled"_s,
+                u"False"_s,
+                u"Unschedulable"_s,
+                u"0/%1 nodes are available"_s.arg(cluster.members().size())},
+            pod.created);
     }
-    const QJsonArray conditions {
-        QJsonObject {{u"type"_s, u"Ready"_s}, {u"status"_s, isReady ? u"True"_s : u"False"_s}}};
     return {{u"apiVersion"_s, u"v1"_s},
         {u"kind"_s, u"Pod"_s},
         {u"metadata"_s, meta},
         {u"spec"_s, spec},
-        {u"status"_s,
-            QJsonObject {{u"phase"_s, isRunning ? u"Running"_s : u"Pending"_s},
-                {u"conditions"_s, conditions}}}};
+        {u"status"_s, status}};
 }
 
 QStringList daemonSets(const KubernetesCluster &cluster)

@@ -53,12 +53,7 @@ KubernetesServer::KubernetesServer(GuestPark &park, int vmid, HttpServerOptions 
     , m_vmid(vmid)
     , m_server(
           std::move(options), [this](const HttpRequest &request, const HttpResponder &respond) {
-              if (const auto list = watchedList(request)) {
-                  new KubernetesWatch(
-                      request, [this, list] { return answer(*list); }, respond, &m_server);
-              } else {
-                  respond(answer(request));
-              }
+              respond(answer(request));
           })
 { }
 
@@ -76,12 +71,7 @@ HttpResponse KubernetesServer::answer(const HttpRequest &request)
             u"User \"%1\" cannot access %2 at the cluster scope"_s.arg(
                 user, QString::fromLatin1(request.path())));
     }
-    TalosMachine *machine = m_park.machine(m_vmid);
-    if (!machine || !machine->disk().cluster || !machine->disk().config) {
-        return kubernetesStatus(503, u"ServiceUnavailable"_s, u"the machine is going down"_s);
-    }
-    return answerKubernetes(
-        request, *machine->disk().cluster, machine->disk().config->kubernetesVersion, m_park.now());
+    return serveKubernetes(request, m_park, m_vmid);
 }
 
 } // namespace castello::lab

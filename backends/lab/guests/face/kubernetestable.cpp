@@ -47,7 +47,7 @@ QJsonArray podCells(const QJsonObject &object, Scheduler::Time now)
     const bool isReady = object[u"status"][u"conditions"][0][u"status"].toString() == u"True";
     return {object[u"metadata"][u"name"],
         isReady ? u"1/1"_s : u"0/1"_s,
-        phase,
+        object[u"status"][u"containerStatuses"][0][u"state"][u"waiting"][u"reason"].toString(phase),
         u"0"_s,
         ageOf(object, now)};
 }

@@ -2,40 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/lab/shell/httpserver.h"
-
-#include <QJsonArray>
-#include <QTimer>
+#include "backends/lab/guests/guestpark.h"
+#include "backends/lab/shell/httpmessage.h"
 
 namespace castello::lab {
 
-/// Whether a request asks to be told of changes, and what it would ask for once.
-[[nodiscard]] std::optional<HttpRequest> watchedList(const HttpRequest &request);
-
-/// What became of the objects that had been listed at a version: a `WatchEvent` a line. Of objects
-/// that tell no version, only what changed since `before` is known.
-[[nodiscard]] QByteArray watchEvents(
-    const QJsonArray &before, const QJsonArray &now, quint64 since);
-
-/// Answers a watch as soon as there is news, and ends it then: every client must bear that any
-/// watch ends, lists again and watches on.
-class KubernetesWatch : public QObject
-{
-    Q_OBJECT
-public:
-    using List = std::function<HttpResponse()>;
-    /// Lives until it has answered. `request` is the watch, `list` its objects as they are now.
-    KubernetesWatch(const HttpRequest &request, List list, HttpResponder respond, QObject *parent);
-
-private:
-    void look();
-
-    List m_list;
-    HttpResponder m_respond;
-    QJsonArray m_before;
-    quint64 m_since = 0;
-    int m_looksLeft = 0;
-    QTimer m_timer;
-};
+/// One request to the API server of a machine, after it is known who asks; `park` outlives the
+/// answer. As answerKubernetes, but watches and logs that are followed go on (HttpResponse::more)
+/// until their time is over or the machine goes down. A watch from before the last removal of such
+/// an object is answered as etcd does after compacting: `410 Expired`. Source: Kubernetes API
+/// concepts, “Efficient detection of changes”.
+[[nodiscard]] HttpResponse serveKubernetes(const HttpRequest &request, GuestPark &park, int vmid);
 
 } // namespace castello::lab

@@ -262,17 +262,6 @@ grpc::Status MachineService::List(
     });
 }
 
-grpc::Status MachineService::Logs(Context context,
-    const wire::LogsRequest *request,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
-{
-    const auto answer = m_access.call(
-        *context, MachineMethod::Logs, [&](GuestPark &, const TalosMachine &machine) {
-            return lastLogLine(machine, QString::fromStdString(request->id()));
-        });
-    return stream(context, MachineMethod::Logs, answer, writer);
-}
-
 grpc::Status MachineService::Reset(
     Context context, const wire::ResetRequest *request, wire::ResetResponse *response)
 {
@@ -281,28 +270,6 @@ grpc::Status MachineService::Reset(
             return reset(park, machine, request->graceful(), toOrder(*request));
         });
     return reply(answer, [&] { response->add_messages(); });
-}
-
-grpc::Status MachineService::ServiceList(
-    Context context, const Empty *, wire::ServiceListResponse *response)
-{
-    const auto answer = m_access.call(
-        *context, MachineMethod::ServiceList, [](GuestPark &, const TalosMachine &machine) {
-            return CallResult<QList<ServiceState>>(services(machine));
-        });
-    return reply(answer, [&](const QList<ServiceState> &list) {
-        auto *message = response->add_messages();
-        for (const ServiceState &service : list) {
-            auto *info = message->add_services();
-            info->set_id(service.id.toStdString());
-            info->set_state(service.state.toStdString());
-            auto *event = info->mutable_events()->add_events();
-            event->set_state(info->state());
-            event->set_msg(service.lastEvent.toStdString());
-            info->mutable_health()->set_healthy(service.isHealthy);
-            info->mutable_health()->set_unknown(service.isHealthUnknown);
-        }
-    });
 }
 
 grpc::Status MachineService::Version(

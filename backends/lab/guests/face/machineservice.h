@@ -26,6 +26,9 @@ public:
     grpc::Status Copy(Context context,
         const castello_lab_machine::CopyRequest *request,
         grpc::ServerWriter<castello_lab_common::Data> *writer) override;
+    grpc::Status Dmesg(Context context,
+        const castello_lab_machine::DmesgRequest *request,
+        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
     grpc::Status EtcdForfeitLeadership(Context context,
         const castello_lab_machine::EtcdForfeitLeadershipRequest *request,
         castello_lab_machine::EtcdForfeitLeadershipResponse *response) override;
@@ -47,6 +50,9 @@ public:
     grpc::Status EtcdStatus(Context context,
         const Empty *request,
         castello_lab_machine::EtcdStatusResponse *response) override;
+    grpc::Status Events(Context context,
+        const castello_lab_machine::EventsRequest *request,
+        grpc::ServerWriter<castello_lab_machine::Event> *writer) override;
     grpc::Status Hostname(Context context,
         const Empty *request,
         castello_lab_machine::HostnameResponse *response) override;

@@ -30,9 +30,14 @@ bool isSelected(const QJsonObject &object, const QUrlQuery &query)
     const QJsonObject labels = object["metadata"_L1]["labels"_L1].toObject();
     const QString wanted = query.queryItemValue(u"labelSelector"_s, QUrl::FullyDecoded);
     const QString field = query.queryItemValue(u"fieldSelector"_s, QUrl::FullyDecoded);
-    const bool isNamed = !field.startsWith("metadata.name="_L1)
-        || object["metadata"_L1]["name"_L1].toString() == field.section(u'=', 1);
-    return isNamed
+    const auto holds = [&object](const QString &term) {
+        QJsonValue value = object;
+        for (const QString &key : term.section(u'=', 0, 0).split(u'.')) {
+            value = value[key];
+        }
+        return value.toString() == term.section(u'=', -1);
+    };
+    return std::ranges::all_of(field.split(u',', Qt::SkipEmptyParts), holds)
         && std::ranges::all_of(
             wanted.split(u',', Qt::SkipEmptyParts), [&labels](const QString &term) {
                 return labels[term.section(u'=', 0, 0)].toString() == term.section(u'=', -1);

@@ -16,6 +16,7 @@ namespace {
 
 constexpr auto kAnswer = 25s; ///< an order with its challenge
 constexpr auto kIssueRetry = 1h;
+constexpr auto kValidity = 90 * 24h;
 const QString kApi = u"cert-manager.io/v1"_s;
 const QString kCertManager = u"cert-manager"_s;
 const QString kIssuerName = u"cert-manager.io/issuer-name"_s;
@@ -145,9 +146,13 @@ void CertManager::settle(ObjectStore &objects,
     const QJsonObject *held = objects.find(secret);
     const bool isHeld
         = held != nullptr && (*held)["metadata"_L1]["annotations"_L1].toObject() == annotations;
+    if (isHeld && isTrue(*objects.find(key))) {
+        return;
+    }
     if (isHeld) {
         objects.setStatus(key,
-            withCondition({},
+            withCondition({{u"notAfter"_s, timeText(now + kValidity)},
+                              {u"renewalTime"_s, timeText(now + kValidity * 2 / 3)}},
                 {u"Ready"_s,
                     u"True"_s,
                     u"Ready"_s,
@@ -190,7 +195,8 @@ void CertManager::settle(ObjectStore &objects,
             now));
 }
 
-void CertManager::tick(ObjectStore &objects, LetsEncrypt &authority, Scheduler::Time now)
+void CertManager::tick(
+    ObjectStore &objects, LetsEncrypt &authority, Scheduler::Time now, const Mishaps &mishaps)
 {
     if (!objects.findKind(kApi, u"certificates"_s)) {
         return;
@@ -198,7 +204,18 @@ void CertManager::tick(ObjectStore &objects, LetsEncrypt &authority, Scheduler::
     registerAccounts(objects, now);
     followIngresses(objects, now);
     for (const QJsonObject &certificate : objects.list(kApi, u"Certificate"_s)) {
-        settle(objects, authority, certificate, now);
+        const ObjectKey key = keyOf(certificate);
+        if (!mishaps.hits(Mishap::ExpiredCertificate, key.space + u'/' + key.name)) {
+            settle(objects, authority, certificate, now);
+        } else if (isTrue(certificate)) {
+            objects.setStatus(key,
+                withCondition({{u"notAfter"_s, timeText(now)}},
+                    {u"Ready"_s,
+                        u"False"_s,
+                        u"Expired"_s,
+                        u"Certificate expired on "_s + timeText(now)},
+                    now));
+        }
     }
 }
 

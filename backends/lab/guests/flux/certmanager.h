@@ -4,6 +4,7 @@
 
 #include "backends/lab/guests/delayed.h"
 #include "backends/lab/guests/flux/letsencrypt.h"
+#include "backends/lab/guests/mishaps.h"
 #include "backends/lab/guests/objects/objectstore.h"
 
 namespace castello::lab {
@@ -15,7 +16,10 @@ namespace castello::lab {
 class CertManager
 {
 public:
-    void tick(ObjectStore &objects, LetsEncrypt &authority, Scheduler::Time now);
+    void tick(ObjectStore &objects,
+        LetsEncrypt &authority,
+        Scheduler::Time now,
+        const Mishaps &mishaps = {});
 
 private:
     struct Order

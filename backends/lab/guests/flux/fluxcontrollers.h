@@ -18,6 +18,7 @@ class FluxControllers
 {
 public:
     std::optional<QStringList> house; ///< as of SourceController::tick
+    bool isGitAway = false; ///< what was fetched before stays
 
     /// `git` may be null: then no repository is reached. `machines`: those that run pods.
     void tick(ObjectStore &objects,
@@ -33,7 +34,7 @@ public:
             return found != nullptr && isTrue(*found, QStringLiteral("Available"));
         };
         if (runs(QStringLiteral("source-controller"))) {
-            m_sources.tick(objects, git, house, now);
+            m_sources.tick(objects, isGitAway ? nullptr : git, house, now);
         }
         if (runs(QStringLiteral("kustomize-controller"))) {
             m_kustomizations.tick(objects, git, now);

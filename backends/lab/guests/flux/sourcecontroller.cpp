@@ -95,8 +95,11 @@ void SourceController::tick(ObjectStore &objects,
         const QString key = missingKey(objects, repository);
         const auto tip = !tag.isEmpty() ? std::expected<QString, QString>(QString(40, u'0'))
             : !key.isEmpty()            ? std::unexpected(key)
-            : git != nullptr            ? git->tip(url, branch)
-                                        : std::unexpected(u"no route to host"_s);
+            : git != nullptr
+            ? git->tip(url, branch)
+            : std::unexpected(
+                  u"failed to checkout and determine revision: unable to list remote for '%1': dial tcp: connect: no route to host"_s
+                      .arg(url));
         if (tip) {
             const QString revision = branch + u"@sha1:"_s + *tip;
             status["artifact"_L1] = QJsonObject {{u"revision"_s, revision}};

@@ -10,10 +10,15 @@ namespace castello::lab {
 
 using namespace Qt::StringLiterals;
 
+QString timeText(Scheduler::Time time)
+{
+    return QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), QTimeZone::UTC)
+        .toString(Qt::ISODate);
+}
+
 QJsonObject withCondition(QJsonObject status, const Condition &condition, Scheduler::Time now)
 {
-    QString since = QDateTime::fromMSecsSinceEpoch(now.time_since_epoch().count(), QTimeZone::UTC)
-                        .toString(Qt::ISODate);
+    QString since = timeText(now);
     QJsonArray conditions;
     for (const auto old : status["conditions"_L1].toArray()) {
         if (old["type"_L1].toString() != condition.type) {

@@ -9,6 +9,9 @@
 
 namespace castello::lab {
 
+/// As Kubernetes writes times.
+[[nodiscard]] QString timeText(Scheduler::Time time);
+
 struct Condition
 {
     QString type = QStringLiteral("Ready");

@@ -14,7 +14,9 @@ const QList<ObjectKind> &builtInKinds()
     static const QString net = u"networking.k8s.io/v1"_s;
     static const QList<ObjectKind> kinds {
         {u"v1"_s, u"ConfigMap"_s, u"configmaps"_s},
+        {u"v1"_s, u"Event"_s, u"events"_s},
         {u"v1"_s, u"Namespace"_s, u"namespaces"_s, false},
+        {u"v1"_s, u"PersistentVolumeClaim"_s, u"persistentvolumeclaims"_s},
         {u"v1"_s, u"ResourceQuota"_s, u"resourcequotas"_s},
         {u"v1"_s, u"Secret"_s, u"secrets"_s},
         {u"v1"_s, u"Service"_s, u"services"_s},

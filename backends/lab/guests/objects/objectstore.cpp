@@ -4,9 +4,7 @@
 
 #include "backends/lab/guests/objects/conditions.h"
 
-#include <QDateTime>
 #include <QJsonArray>
-#include <QTimeZone>
 #include <QUuid>
 
 #include <algorithm>
@@ -19,12 +17,6 @@ namespace {
 
 const QString kDefinitions = u"CustomResourceDefinition"_s;
 const QString kFinalizer = u"finalizers.fluxcd.io"_s;
-
-QString timeText(Scheduler::Time time)
-{
-    return QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count(), QTimeZone::UTC)
-        .toString(Qt::ISODate);
-}
 
 bool isHeld(const QJsonObject &object)
 {
@@ -201,6 +193,7 @@ bool ObjectStore::remove(const ObjectKey &key)
         return false;
     }
     if (!isHeld(found->json)) {
+        m_lastRemovals[key.kind] = m_resourceVersion;
         m_objects.erase(found);
     } else if (!isEnding(found->json)) {
         patch(key,

@@ -64,6 +64,11 @@ public:
     void handOver(const ObjectKey &key, const QString &from, const QString &to);
 
     [[nodiscard]] quint64 resourceVersion() const { return m_resourceVersion; }
+    /// The version at which the last object went; the lab remembers nothing before it.
+    [[nodiscard]] quint64 lastRemoval(const QString &kind) const
+    {
+        return m_lastRemovals.value(kind);
+    }
 
 private:
     struct Stored
@@ -79,6 +84,7 @@ private:
     QMap<ObjectKey, Stored> m_objects;
     Scheduler::Time m_now {}; ///< as last told
     quint64 m_resourceVersion = 1000;
+    QMap<QString, quint64> m_lastRemovals; ///< by kind
 };
 
 } // namespace castello::lab

@@ -4,6 +4,10 @@
 
 #include "backends/lab/guests/objects/conditions.h"
 
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+
 namespace castello::lab {
 
 using namespace Qt::StringLiterals;
@@ -29,20 +33,55 @@ void establish(ObjectStore &objects, Scheduler::Time now)
     }
 }
 
+PodTemplate templateOf(const QJsonObject &deployment)
+{
+    const ObjectKey key = keyOf(deployment);
+    const QJsonObject told = deployment[u"spec"][u"template"].toObject();
+    const QByteArray hash
+        = QCryptographicHash::hash(QJsonDocument(told).toJson(), QCryptographicHash::Sha1);
+    const QJsonValue container = told[u"spec"][u"containers"][0];
+    PodTemplate pods {key.name,
+        Pod::Owner::ReplicaSet,
+        key.name + u'-' + QString::fromLatin1(hash.toHex().left(9)),
+        key.space,
+        container[u"name"].toString(key.name),
+        container[u"image"].toString()};
+    for (const QJsonValue volume : told[u"spec"][u"volumes"].toArray()) {
+        if (volume[u"persistentVolumeClaim"].isObject()) {
+            pods.claims.append(volume[u"persistentVolumeClaim"][u"claimName"].toString());
+        }
+    }
+    return pods;
+}
+
 } // namespace
 
-void WorkloadControllers::tick(ObjectStore &objects, bool hasMachine, Scheduler::Time now)
+void WorkloadControllers::tick(ObjectStore &objects,
+    KubernetesCluster &kubernetes,
+    const Mishaps &mishaps,
+    Scheduler::Time now)
 {
     establish(objects, now);
+    const bool hasMachine = std::ranges::contains(
+        kubernetes.members(), KubernetesNode::Ready::Yes, &KubernetesNode::ready);
+    m_rollouts.removeIf([&](QMap<ObjectKey, Rollout>::iterator rollout) {
+        return objects.find(rollout.key()) == nullptr
+            && kubernetes.keepReplicas(rollout->pods, 0) == 0;
+    });
     for (const QJsonObject &deployment : objects.list(u"apps/v1"_s, u"Deployment"_s)) {
         const qint64 generation = deployment["metadata"_L1]["generation"_L1].toInteger();
         Rollout &rollout = m_rollouts[keyOf(deployment)];
         if (rollout.generation != generation) {
-            rollout = {generation, Delayed(kImagePull)};
+            rollout = {generation, Delayed(kImagePull), templateOf(deployment)};
         }
-        const bool isRunning = rollout.running.update(hasMachine, now);
-        const qint64 wanted = deployment["spec"_L1]["replicas"_L1].toInteger(1);
-        const qint64 available = isRunning ? wanted : 0;
+        PodTemplate &pods = rollout.pods;
+        pods.failure = mishaps.hits(Mishap::MissingImage, pods.image) ? Pod::Failure::MissingImage
+            : mishaps.hits(Mishap::CrashingImage, pods.image)         ? Pod::Failure::Crashing
+                                                                      : Pod::Failure::None;
+        const int wanted = deployment["spec"_L1]["replicas"_L1].toInt(1);
+        const int well = kubernetes.keepReplicas(pods, wanted);
+        const bool isRunning = rollout.running.update(hasMachine, now) && well == wanted;
+        const int available = isRunning ? wanted : 0;
         const QJsonObject status {{u"observedGeneration"_s, generation},
             {u"conditions"_s, deployment["status"_L1]["conditions"_L1]},
             {u"replicas"_s, wanted},

@@ -3,22 +3,28 @@
 #pragma once
 
 #include "backends/lab/guests/delayed.h"
+#include "backends/lab/guests/kubernetescluster.h"
 #include "backends/lab/guests/objects/objectstore.h"
 
 namespace castello::lab {
 
 /// What Kubernetes itself makes of the objects: definitions are established, and the pods of
-/// Deployments come up once there is a machine that takes them. The pods are not shown.
+/// Deployments come up once there is a machine that takes them. They stay available while pods
+/// move.
 class WorkloadControllers
 {
 public:
-    void tick(ObjectStore &objects, bool hasMachine, Scheduler::Time now);
+    void tick(ObjectStore &objects,
+        KubernetesCluster &kubernetes,
+        const Mishaps &mishaps,
+        Scheduler::Time now);
 
 private:
     struct Rollout
     {
         qint64 generation = 0;
         Delayed running;
+        PodTemplate pods {};
     };
     QMap<ObjectKey, Rollout> m_rollouts;
 };

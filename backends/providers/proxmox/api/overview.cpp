@@ -115,6 +115,26 @@ QList<ObservedTask> toRunningTasks(const QString &provider, const QJsonValue &li
     return tasks;
 }
 
+QList<EndedTask> toEndedTasks(const HostRef &host, const QJsonValue &lines)
+{
+    QList<EndedTask> tasks;
+    for (const QJsonValue &line : lines.toArray()) {
+        if (const auto upid = Upid::parse(line[u"upid"].toString())) {
+            const QString status = line[u"status"].toString();
+            tasks.append(
+                {{host,
+                     taskText(upid->type, upid->id),
+                     upid->id,
+                     QDateTime::fromSecsSinceEpoch(line[u"starttime"].toInteger(), QTimeZone::UTC)},
+                    upid->text,
+                    upid->type,
+                    line[u"user"].toString(),
+                    status == u"OK" ? QString() : status});
+        }
+    }
+    return tasks;
+}
+
 QString configurationIn(const VmSummary &line)
 {
     return QStringList {line.name,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/providers/provider.h"
 #include "backends/providers/proxmox/api/proxmoxtypes.h"
 #include "model/plan/observed.h"
 
@@ -17,6 +18,9 @@ namespace castello {
 [[nodiscard]] ProxmoxInventory toInventory(const QString &provider, const QJsonValue &lines);
 /// Those of GET /cluster/tasks or GET /nodes/{node}/tasks that run.
 [[nodiscard]] QList<ObservedTask> toRunningTasks(const QString &provider, const QJsonValue &lines);
+
+/// Those of GET /nodes/{node}/tasks, which by itself lists none that runs.
+[[nodiscard]] QList<EndedTask> toEndedTasks(const HostRef &host, const QJsonValue &lines);
 
 /// What a line says of a VM's configuration, for ObservedVm::listedAs.
 [[nodiscard]] QString configurationIn(const VmSummary &line);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/providers/provider.h"
 #include "backends/providers/proxmox/api/hostaddresses.h"
 #include "backends/providers/proxmox/api/proxmoxtask.h"
 #include "backends/providers/proxmox/api/proxmoxtypes.h"
@@ -54,6 +55,9 @@ public:
     /// Sys.Audit on / is told, others hear of nothing. GET /nodes/{node}/tasks or /cluster/tasks
     [[nodiscard]] Async<QList<ObservedTask>> runningTasks(
         QStringList hosts, std::stop_token stop) const;
+    /// GET /nodes/{node}/tasks of each; without Sys.Audit there, only the token's own.
+    [[nodiscard]] Async<QList<EndedTask>> endedTasks(
+        QList<HostRef> hosts, QDateTime since, std::stop_token stop) const;
     /// VMs and containers that the token may see, by VMID. GET /cluster/resources
     [[nodiscard]] Async<QList<VmSummary>> listVms(std::stop_token stop) const;
     /// A VM's configuration and whether it runs; nothing when no VM has the VMID. A VM that the

@@ -155,6 +155,20 @@ Async<QList<ObservedTask>> readRunningTasks(
     co_return tasks;
 }
 
+Async<QList<EndedTask>> readEndedTasks(
+    ProxmoxWire wire, QList<HostRef> hosts, QDateTime since, std::stop_token stop)
+{
+    const FormParameters query {
+        {u"since"_s, QString::number(since.toSecsSinceEpoch())}, {u"limit"_s, u"500"_s}};
+    QList<EndedTask> tasks;
+    for (const HostRef &host : std::as_const(hosts)) {
+        const QStringList path {u"nodes"_s, host.host, u"tasks"_s};
+        CASTELLO_CO_TRY(lines, wire.read(path, query, stop));
+        tasks += toEndedTasks(host, lines);
+    }
+    co_return tasks;
+}
+
 Async<QList<Upid>> readRunningTaskIds(ProxmoxWire wire, QString host, std::stop_token stop)
 {
     const QStringList path {u"nodes"_s, host, u"tasks"_s};
@@ -279,6 +293,12 @@ Async<QList<ObservedTask>> ProxmoxClient::runningTasks(
     QStringList hosts, std::stop_token stop) const
 {
     return readRunningTasks(m_wire, m_provider, std::move(hosts), std::move(stop));
+}
+
+Async<QList<EndedTask>> ProxmoxClient::endedTasks(
+    QList<HostRef> hosts, QDateTime since, std::stop_token stop) const
+{
+    return readEndedTasks(m_wire, std::move(hosts), std::move(since), std::move(stop));
 }
 
 Async<QList<VmSummary>> ProxmoxClient::listVms(std::stop_token stop) const

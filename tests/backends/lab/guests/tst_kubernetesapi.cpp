@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/guestface.h"
+#include "backends/lab/guests/face/kuberneteswatch.h"
 #include "model/generate/talos/talosconfig.h"
 #include "pkisecrets.h"
 #include "tests/support/files.h"
@@ -148,26 +149,32 @@ void TestKubernetesApi::watchTellsWhatChanged()
 {
     auto &objects = m_lab.cluster().objects;
     const auto version = [&objects] { return QByteArray::number(objects.resourceVersion()); };
-    const QByteArray spaces = "/api/v1/namespaces?watch=1&resourceVersion=";
-    const auto later = [this, &objects](const QString &name, bool isThere) {
-        QTimer::singleShot(300, this, [&objects, name, isThere] {
-            const QJsonObject space {{u"apiVersion"_s, u"v1"_s},
-                {u"kind"_s, u"Namespace"_s},
-                {u"metadata"_s, QJsonObject {{u"name"_s, name}}}};
-            if (isThere) {
-                (void)objects.apply(space, u"test"_s, true, {});
-            } else {
-                objects.remove(lab::keyOf(space));
-            }
-        });
+    const auto watchFrom = [this](const QByteArray &since) {
+        lab::HttpRequest request;
+        request.method = "GET";
+        request.target
+            = "/api/v1/"
+              "namespaces?watch=1&timeoutSeconds=30&allowWatchBookmarks=true&resourceVersion="
+            + since;
+        return lab::serveKubernetes(request, m_lab.park, 400);
     };
-    later(u"news"_s, true);
-    QByteArray said = get(spaces + version());
-    QVERIFY2(said.contains("\"ADDED\"") && said.contains("\"news\""), said.constData());
-    QVERIFY(!said.contains("kube-system")); // which was there before
-    later(u"news"_s, false);
-    said = get(spaces + version());
+    const QJsonObject space {{u"apiVersion"_s, u"v1"_s},
+        {u"kind"_s, u"Namespace"_s},
+        {u"metadata"_s, QJsonObject {{u"name"_s, u"news"_s}}}};
+    const QByteArray beginning = version();
+    const lab::HttpResponse watch = watchFrom(beginning);
+    QCOMPARE(watch.body, QByteArray());
+    (void)objects.apply(space, u"test"_s, true, {});
+    QByteArray said = watch.more().value();
+    QVERIFY2(
+        said.contains("\"ADDED\"") && said.contains("\"news\"") && !said.contains("kube-system"),
+        said.constData());
+    objects.remove(lab::keyOf(space));
+    said = watch.more().value();
     QVERIFY2(said.contains("\"DELETED\"") && said.contains("\"news\""), said.constData());
+    QVERIFY(watchFrom(beginning).body.contains("too old resource version"));
+    QVERIFY(m_lab.wait([&] { return watch.more().value().contains("BOOKMARK"); }));
+    QCOMPARE(watch.more(), std::nullopt);
 }
 
 /// Runs kubectl while this thread's event loop serves it. Returns both of its outputs.

@@ -287,6 +287,8 @@ void TestProxmoxClient::readsWhatThereIs()
             {"type":"qemu","vmid":420,"node":"pve1","status":"running","lock":"backup","maxdisk":1073741824,"template":1}])"},
         {"/nodes/pve1/tasks?source=active",
             R"([{"upid":"UPID:pve1:0000AF12:00ABCDEF:6B000001:vzdump:420:root@pam:","starttime":1795162113,"status":"RUNNING"}])"},
+        {"/nodes/pve1/tasks?since=1795162113&limit=500",
+            R"([{"upid":"UPID:pve1:0000AF12:00ABCDEF:6B000001:vzdump:420:root@pam:","starttime":1795162113,"user":"root@pam","status":"job errors"}])"},
         {"/cluster/tasks",
             R"([{"upid":"UPID:pve2:0000AF12:00ABCDEF:6B000001:qmstart:421:root@pam:","starttime":1795162113},
             {"upid":"UPID:pve1:0000AF12:00ABCDEF:6B000001:qmstop:420:root@pam:","starttime":1795162113,"endtime":1795162114,"status":"OK"}])"},
@@ -328,6 +330,9 @@ void TestProxmoxClient::readsWhatThereIs()
         (QList<ObservedTask> {{kHost, u"backs VM 420 up"_s, u"420"_s, since}}));
     QCOMPARE(await(client.runningTasks({u"pve1"_s, u"pve2"_s}, {})),
         (QList<ObservedTask> {{{u"home"_s, u"pve2"_s}, u"starts VM 421"_s, u"421"_s, since}}));
+    const EndedTask backup = await(client.endedTasks({kHost}, since, {})).value().value(0);
+    QCOMPARE((QStringList {backup.who, backup.text, backup.failure}),
+        (QStringList {u"root@pam"_s, u"backs VM 420 up"_s, u"job errors"_s}));
     QCOMPARE(await(client.volumesOf(kHost, u"vmdata"_s, 420, {})),
         (QList<ProxmoxVolume> {{u"vmdata:vm-420-disk-0"_s, 1'073'741'824}}));
     QCOMPARE(await(client.isVmidFree(420, {})), true);

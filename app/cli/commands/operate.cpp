@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// castello restart, cordon, drain, uncordon and scale.
+#include "app/cli/commands.h"
+#include "app/cli/opencastle.h"
+#include "backends/engine/health/operations.h"
+#include "model/base/text.h"
+
+#include <QJsonArray>
+
+namespace castello::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Result<Operation> operationOf(const Arguments &arguments)
+{
+    using Kind = Operation::Kind;
+    static const QHash<QString, Kind> kinds {{u"restart"_s, Kind::Restart},
+        {u"cordon"_s, Kind::Cordon},
+        {u"uncordon"_s, Kind::Uncordon},
+        {u"drain"_s, Kind::Drain},
+        {u"scale"_s, Kind::Scale}};
+    const QString replicas = arguments.positional.value(2, u"0"_s);
+    bool isNumber = false;
+    const Operation operation {
+        kinds[arguments.command], arguments.positional.at(1), replicas.toInt(&isNumber)};
+    if (!isNumber || operation.replicas < 0) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("“%1” is no number of replicas; write 0 or more").arg(replicas));
+    }
+    return operation;
+}
+
+} // namespace
+
+Async<int> operate(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    const auto operation = operationOf(arguments);
+    if (!operation) {
+        co_return std::unexpected(operation.error());
+    }
+    CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));
+    CASTELLO_CO_TRY(told, planOperation(site, *operation, stop));
+    console->print(told.title + u':');
+    for (const QString &step : std::as_const(told.steps)) {
+        console->print(u"  ~ "_s + step);
+    }
+    for (const QString &consequence : std::as_const(told.consequences)) {
+        console->print(consequence);
+    }
+    if (const auto consent = arguments.isConfirmed
+            ? Result<void>()
+            : console->confirm(Text::tr("Go ahead? Type yes:"), u"yes"_s);
+        !consent) {
+        co_return std::unexpected(consent.error());
+    }
+    QString last;
+    const std::function<void(const QString &)> say = [console, &last](const QString &words) {
+        if (std::exchange(last, words) != words) {
+            console->note(words);
+        }
+    };
+    CASTELLO_CO_CHECK(performOperation(site, *operation, told, say, stop));
+    console->print(Text::tr("Done."));
+    console->printJson({{u"operation"_s, arguments.command},
+        {u"target"_s, operation->target},
+        {u"steps"_s, QJsonArray::fromStringList(told.steps)},
+        {u"consequences"_s, QJsonArray::fromStringList(told.consequences)}});
+    co_return 0;
+}
+
+} // namespace castello::cli

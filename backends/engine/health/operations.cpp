@@ -1,0 +1,296 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/health/operations.h"
+
+#include "backends/engine/engine.h"
+#include "backends/engine/lease.h"
+#include "backends/engine/observer.h"
+#include "backends/engine/site.h"
+#include "backends/http/formencoding.h"
+#include "backends/kubernetes/kubernetesjson.h"
+#include "model/base/text.h"
+#include "model/health/assess.h"
+#include "model/plan/changesteps.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Kind = Operation::Kind;
+using Say = std::function<void(const QString &)>;
+
+/// An operation with what it takes to do it.
+struct Prepared
+{
+    OperationPlan told {};
+    LookoutPointer lookout {};
+    QStringList items {};
+    QByteArray target {}; ///< of the patch
+    QJsonObject patch {};
+    PlannedWorld restart {};
+};
+
+QJsonObject nested(const QStringList &path, QJsonValue value)
+{
+    for (auto key = path.crbegin(); key != path.crend(); ++key) {
+        value = QJsonObject {{*key, value}};
+    }
+    return value.toObject();
+}
+
+Result<Prepared> prepareForWorkload(
+    const ObservedCastle &seen, const Workload &workload, const Operation &operation)
+{
+    const bool isScale = operation.kind == Kind::Scale;
+    if (workload.object.isEmpty() || (isScale && workload.type == u"DaemonSet")) {
+        return failure(ErrorCode::InvalidInput,
+            (isScale
+                    ? Text::tr("%1 is no Deployment or StatefulSet, and has no replicas to set")
+                    : Text::tr("%1 is no Deployment, StatefulSet or DaemonSet, and has no rollout"))
+                .arg(workload.fullName()));
+    }
+    Prepared prepared {.items = seen.itemsIn(workload.space)};
+    OperationPlan &told = prepared.told;
+    const QString name = workload.type + u' ' + workload.fullName();
+    prepared.target = "/apis/apps/v1/namespaces/" + percentEncode(workload.space) + '/'
+        + workload.type.toLower().toUtf8() + "s/" + percentEncode(workload.name);
+    if (!isScale) { // as kubectl rollout restart does it
+        told = {Text::tr("Restart %1").arg(name),
+            {Text::tr("Begin a rollout of %1").arg(name)},
+            {workload.wantedReplicas() > 1
+                    ? Text::tr(
+                          "Its pods are replaced as its strategy says, usually a few at a time.")
+                    : Text::tr("It has one replica, and may not answer while that is replaced.")}};
+        prepared.patch = nested({u"spec"_s,
+                                    u"template"_s,
+                                    u"metadata"_s,
+                                    u"annotations"_s,
+                                    u"kubectl.kubernetes.io/restartedAt"_s},
+            seen.now.toString(Qt::ISODate));
+        return prepared;
+    }
+    told = {Text::tr("Scale %1").arg(name),
+        {Text::tr("Set its replicas from %1 to %2")
+                .arg(workload.wantedReplicas())
+                .arg(operation.replicas)},
+        {}};
+    prepared.patch = nested({u"spec"_s, u"replicas"_s}, operation.replicas);
+    if (operation.replicas == 0) {
+        told.consequences << Text::tr("It stops answering.");
+    }
+    const QJsonValue labels = workload.object[u"metadata"][u"labels"];
+    if (operation.replicas < workload.wantedReplicas()
+        && workload.object[u"spec"][u"persistentVolumeClaimRetentionPolicy"][u"whenScaled"]
+            == "Delete"_L1) {
+        told.consequences << Text::tr(
+            "The claims of the replicas that go are deleted, with their data.");
+    }
+    if (labels[u"helm.toolkit.fluxcd.io/name"].isString()) {
+        told.consequences << Text::tr("It stays so until its Helm release is upgraded; for good, "
+                                      "change the release's values.");
+    } else if (workload.space == u"flux-system") {
+        told.consequences << Text::tr("It is part of Flux, which may not be able to set it back.");
+    } else if (labels[u"kustomize.toolkit.fluxcd.io/name"].isString()) {
+        told.consequences << Text::tr("Flux sets it back to what Git says: suspend it for a while, "
+                                      "or change the castle or Git for good.");
+    }
+    return prepared;
+}
+
+/// Without our mark, so that no deploy takes it back.
+Result<Prepared> prepareCordon(const ObservedCastle &seen, const Operation &operation)
+{
+    const QString &name = operation.target;
+    if (seen.kubernetesNode(name).isEmpty()) {
+        return failure(ErrorCode::NotFound,
+            Text::tr("%1 is no Kubernetes node; “castello health” says why").arg(name));
+    }
+    Prepared prepared {.items = seen.machines[name].items,
+        .target = "/api/v1/nodes/" + percentEncode(name),
+        .patch = cordonPatch(false)};
+    const QString cordon = Text::tr("Cordon %1").arg(name);
+    const QString stays = Text::tr("No pod is scheduled there until you uncordon it.");
+    if (operation.kind == Kind::Uncordon) {
+        prepared.told
+            = {Text::tr("Uncordon %1").arg(name), {Text::tr("Uncordon %1").arg(name)}, {}};
+        return prepared;
+    }
+    prepared.patch[u"spec"] = QJsonObject {{u"unschedulable"_s, true}};
+    prepared.told = {cordon, {cordon}, {stays}};
+    if (operation.kind == Kind::Drain) {
+        prepared.told = {Text::tr("Drain %1").arg(name),
+            {cordon,
+                Text::tr("Evict its pods, as their disruption budgets allow; those without a "
+                         "controller stay")},
+            consequencesForWorkloads(seen, {name}) << stays};
+    }
+    return prepared;
+}
+
+Async<Prepared> prepareRestart(LookoutPointer lookout, QString name, std::stop_token stop)
+{
+    const ObservedCastle &seen = lookout->seen;
+    CASTELLO_CO_TRY(cluster, observe(lookout->site, {}, stop));
+    const auto isReady
+        = [&seen](const QString &machine) { // whatever Talos says: its kubelet can end pods
+              return !seen.isDown(machine)
+                  && conditionIn(seen.kubernetesNode(machine).value(u"status"), u"Ready").isTrue();
+          };
+    QStringList takers = isReady(name) ? seen.machines.keys() : QStringList();
+    takers.removeIf([&](const QString &it) {
+        return !isReady(it) || seen.kubernetesNode(it).value(u"spec")[u"unschedulable"].toBool();
+    });
+    const auto plan = planRestart(cluster->site->castle, cluster->world, name, takers);
+    if (!plan) {
+        co_return std::unexpected(plan.error());
+    }
+    Prepared prepared {.items = seen.machines[name].items, .restart = {*plan, cluster}};
+    prepared.told.title = Text::tr("Restart %1").arg(name);
+    for (const Step &step : plan->steps) {
+        prepared.told.steps << title(step);
+    }
+    if (!seen.isDown(name)) {
+        prepared.told.consequences
+            << Text::tr("While it is away: %1").arg(consequenceOfLosing(seen, {name}));
+    }
+    if (isReady(name) && plan->steps.first().kind != StepKind::CordonAndDrain) {
+        prepared.told.consequences << Text::tr("It is not drained: its pods have nowhere to go.");
+    }
+    co_return prepared;
+}
+
+Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lookout, inspect(site, stop));
+    const ObservedCastle &seen = lookout->seen;
+    const bool isMachine = seen.machines.contains(operation.target);
+    Result<Prepared> prepared;
+    if (!seen.isDeployed()) {
+        prepared = failure(ErrorCode::NotFound, HealthReport().summary());
+    } else if (isMachine && operation.kind == Kind::Scale) {
+        prepared = failure(ErrorCode::InvalidInput,
+            Text::tr(
+                "%1 is a machine; for more or fewer of them, set the count of its group and deploy")
+                .arg(operation.target));
+    } else if (const HostRef host = seen.machines[operation.target].host;
+        isMachine && operation.kind == Kind::Restart && seen.isOffline(host)) {
+        prepared = failure(ErrorCode::Unreachable,
+            Text::tr("Its host %1 is offline.").arg(host.host) + u' '
+                + Text::tr("Bring the host back."));
+    } else if (isMachine && operation.kind == Kind::Restart) {
+        prepared = co_await prepareRestart(lookout, operation.target, stop);
+    } else if (seen.kubernetesTrouble) {
+        prepared = std::unexpected(*seen.kubernetesTrouble);
+    } else if (operation.kind == Kind::Restart || operation.kind == Kind::Scale) {
+        prepared = findWorkload(seen, operation.target).and_then([&](const Workload &workload) {
+            return prepareForWorkload(seen, workload, operation);
+        });
+    } else if (!isMachine) {
+        prepared = failure(ErrorCode::NotFound,
+            Text::tr("%1 is no machine of this castle; it has: %2")
+                .arg(operation.target, someOf(seen.machines.keys())));
+    } else {
+        prepared = prepareCordon(seen, operation);
+    }
+    if (prepared) {
+        prepared->lookout = lookout;
+    }
+    co_return prepared;
+}
+
+/// In a journal of its own: that of a deploy which did not end stays as it is.
+Async<void> runRestart(PlannedWorld restart, Say say, std::stop_token stop)
+{
+    const Site &site = *restart.cluster->site;
+    auto journal = Journal::open(site.stateFolder + u"/operations"_s, site.clock.get());
+    if (!journal) {
+        co_return std::unexpected(journal.error());
+    }
+    const RunEventSink sink = [&](const RunEvent &event) {
+        if (event.state == StepState::Running) {
+            const QString step = title(*restart.plan.findStep(event.step));
+            say(event.message.isEmpty() ? step : step + u": "_s + event.message);
+        }
+    };
+    CASTELLO_CO_TRY(
+        outcome, carryOut(restart.cluster, *std::move(journal), restart.plan, sink, stop));
+    for (const auto &[id, error] : outcome.rootFailures) {
+        co_return std::unexpected(Error(error).within(title(*restart.plan.findStep(id))));
+    }
+    if (!outcome.isComplete()) {
+        co_return failure(ErrorCode::Cancelled,
+            Text::tr(
+                "The restart was stopped; restart the machine again, or deploy, to finish it."));
+    }
+    co_return {};
+}
+
+Async<void> runPatch(Prepared prepared, Operation operation, Say say, std::stop_token stop)
+{
+    const ClusterPointer cluster = prepared.lookout->cluster;
+    if (const auto lease = othersLease(*cluster, cluster->world.vms)) {
+        co_return refuse(*lease);
+    }
+    const KubernetesClient kubernetes = *cluster->kubernetes(); // it has answered
+    say(prepared.told.steps.first());
+    CASTELLO_CO_CHECK(patchKubernetes(kubernetes.route(), prepared.target, prepared.patch, stop));
+    if (operation.kind == Kind::Drain) {
+        const std::function<void(DrainProgress)> progress = [&say](const DrainProgress &drain) {
+            say(drain.blockedPod.isEmpty()
+                    ? Text::tr("%n pod(s) still to leave", nullptr, drain.remaining)
+                    : Text::tr("%1 may not leave yet: %2").arg(drain.blockedPod, drain.reason));
+        };
+        CASTELLO_CO_CHECK(kubernetes.drain(operation.target,
+            DrainScope::WhatMovesOn,
+            cluster->clock,
+            rowOf(StepKind::CordonAndDrain).deadline,
+            progress,
+            stop));
+    }
+    co_return {};
+}
+
+} // namespace
+
+Async<OperationPlan> planOperation(SitePointer site, Operation operation, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(prepared, prepareOperation(site, operation, stop));
+    co_return prepared.told;
+}
+
+Async<void> performOperation(
+    SitePointer site, Operation operation, OperationPlan agreed, Say say, std::stop_token stop)
+{
+    const auto noRun = takeJournal(*site);
+    if (!noRun) {
+        co_return std::unexpected(noRun.error());
+    }
+    CASTELLO_CO_TRY(prepared, prepareOperation(site, operation, stop));
+    if (prepared.told != agreed) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("the cluster has changed since you were asked, and nothing was done; ask "
+                     "again to see what would happen now"));
+    }
+    const QDateTime begun = site->now();
+    Result<void> done;
+    if (prepared.restart.cluster) {
+        done = co_await runRestart(prepared.restart, say, stop);
+    } else {
+        done = co_await runPatch(prepared, operation, say, stop);
+    }
+    prepared.lookout->records.keepEvents(
+        {{QUuid::createUuid().toString(QUuid::WithoutBraces),
+            begun,
+            CastleEvent::Source::Castello,
+            !done,
+            operation.target,
+            prepared.items,
+            u"Operation"_s,
+            done ? agreed.title : agreed.title + u": "_s + quoted(done.error().toString())}},
+        begun);
+    co_return done;
+}
+
+} // namespace castello

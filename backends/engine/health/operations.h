@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/engine/health/lookout.h"
+
+/// What a person does to something that lives, without changing the castle: told first, done after.
+namespace castello {
+
+struct Operation
+{
+    enum class Kind { Restart, Cordon, Uncordon, Drain, Scale };
+    Kind kind = Kind::Restart;
+    /// A machine; of Restart and Scale also a workload, as findWorkload knows it.
+    QString target;
+    int replicas = 0; ///< of Scale
+};
+
+/// What an operation would do; all translated.
+struct OperationPlan
+{
+    QString title;
+    QStringList steps;
+    QStringList consequences;
+
+    friend bool operator==(const OperationPlan &, const OperationPlan &) = default;
+};
+
+/// Changes nothing. Errors: those of inspect, findWorkload and planRestart; InvalidInput for what
+/// cannot be done to such a thing.
+[[nodiscard]] Async<OperationPlan> planOperation(
+    SitePointer site, Operation operation, std::stop_token stop);
+
+/// Does it while no run is on, here or on another computer, and notes it among the events. `say` is
+/// told what it is at. One that was stopped is finished by doing it again. Errors: also Conflict,
+/// with nothing done, when steps or consequences are no longer those that were agreed to.
+[[nodiscard]] Async<void> performOperation(SitePointer site,
+    Operation operation,
+    OperationPlan agreed,
+    std::function<void(const QString &)> say,
+    std::stop_token stop);
+
+} // namespace castello

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/lab/guests/mishaps.h"
+
+#include <algorithm>
+
+namespace castello::lab {
+
+using namespace Qt::StringLiterals;
+
+const QMap<QString, Mishap> &Mishaps::names()
+{
+    static const QMap<QString, Mishap> all {{u"full-disk"_s, Mishap::FullDisk},
+        {u"full-longhorn-disk"_s, Mishap::FullLonghornDisk},
+        {u"lost-replicas"_s, Mishap::LostReplicas},
+        {u"missing-image"_s, Mishap::MissingImage},
+        {u"crashing-image"_s, Mishap::CrashingImage},
+        {u"noisy-log"_s, Mishap::NoisyLog},
+        {u"git-away"_s, Mishap::GitAway},
+        {u"expired-certificate"_s, Mishap::ExpiredCertificate}};
+    return all;
+}
+
+bool Mishaps::hits(Mishap mishap, const QString &name) const
+{
+    const bool isOfImage = mishap == Mishap::MissingImage || mishap == Mishap::CrashingImage
+        || mishap == Mishap::NoisyLog;
+    return std::ranges::any_of(m_subjects[mishap], [&](const QString &subject) {
+        return subject.isEmpty() || (isOfImage ? name.contains(subject) : name == subject);
+    });
+}
+
+} // namespace castello::lab

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QMap>
+#include <QStringList>
+
+namespace castello::lab {
+
+/// What goes wrong in a cluster that runs.
+enum class Mishap {
+    FullDisk, ///< the system disk of a machine
+    FullLonghornDisk, ///< of a machine
+    LostReplicas, ///< all of a claim, `NAMESPACE/NAME`
+    MissingImage, ///< that no registry has
+    CrashingImage,
+    NoisyLog, ///< of an image or a service: 500 lines a second
+    GitAway,
+    ExpiredCertificate, ///< `NAMESPACE/NAME`
+};
+
+/// Those that are on.
+class Mishaps
+{
+public:
+    /// By which people call them: `full-disk`.
+    [[nodiscard]] static const QMap<QString, Mishap> &names();
+
+    /// An empty subject is all of its kind; of an image, a part of its name is enough.
+    void add(Mishap mishap, const QString &subject = {}) { m_subjects[mishap].append(subject); }
+    [[nodiscard]] bool hits(Mishap mishap, const QString &name = {}) const;
+
+private:
+    QMap<Mishap, QStringList> m_subjects;
+};
+
+} // namespace castello::lab

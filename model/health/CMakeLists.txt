@@ -1,0 +1,16 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+target_sources(castello_model PRIVATE
+    assess.cpp
+    castleevent.cpp
+    fluxhealth.cpp
+    healthitem.cpp
+    healthreport.cpp
+    loglines.cpp
+    machinehealth.cpp
+    observedcastle.cpp
+    storagehealth.cpp
+    usage.cpp
+    workloadhealth.cpp
+    workloads.cpp
+)

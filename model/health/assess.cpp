@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/health/assess.h"
+
+#include "model/base/text.h"
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QStringList consequencesForVolumes(const ObservedCastle &seen, const QStringList &machines)
+{
+    const QMap<QString, QStringList> places = replicaPlaces(seen); // failed ones among them
+    const bool areUp
+        = std::ranges::none_of(machines, [&seen](const QString &it) { return seen.isDown(it); });
+    QStringList atRisk;
+    QStringList gone;
+    QStringList thinned;
+    for (const QJsonObject &volume : seen.objects[Watched::Volumes]) {
+        const bool isDegraded = volume[u"status"][u"robustness"] == "degraded"_L1;
+        QStringList left = places[volume[u"metadata"][u"name"].toString()];
+        if (left.removeIf([&](const QString &it) { return machines.contains(it); }) > 0) {
+            left.removeIf([&seen](const QString &it) { return seen.isDown(it); });
+            (left.isEmpty()               ? gone
+                    : isDegraded && areUp ? atRisk
+                                          : thinned)
+                .append(nameOfVolume(volume));
+        }
+    }
+    QStringList sentences;
+    if (!gone.isEmpty()) {
+        sentences << Text::tr("Volumes without any replica: %1.").arg(someOf(gone));
+    }
+    if (!atRisk.isEmpty()) {
+        sentences << Text::tr("Degraded volumes whose last good replica may be there: %1.")
+                         .arg(someOf(atRisk));
+    }
+    if (!thinned.isEmpty()) {
+        sentences << Text::tr("Volumes with fewer replicas: %1.").arg(someOf(thinned));
+    }
+    return sentences;
+}
+
+} // namespace
+
+QList<HealthItem> assessHealth(const ObservedCastle &seen)
+{
+    if (!seen.isDeployed()) {
+        return {};
+    }
+    QList<HealthItem> all = machineHealth(seen) + storageHealth(seen);
+    if (!seen.kubernetesTrouble) { // else its one line stands for all that it would tell
+        all += workloadHealth(seen) + fluxHealth(seen);
+    }
+    for (HealthItem &item :
+        all) { // which have names in them that anybody in the cluster may choose
+        for (QString *text : {&item.name,
+                 &item.type,
+                 &item.consequence,
+                 &item.diagnosis.cause,
+                 &item.diagnosis.remedy}) {
+            *text = printable(*text);
+        }
+    }
+    return all;
+}
+
+// Those that run on every machine, or belong to one, go with it: nobody misses them.
+QStringList consequencesForWorkloads(const ObservedCastle &seen, const QStringList &machines)
+{
+    QStringList gone;
+    QStringList thinned;
+    for (const Workload &workload : workloadsOf(seen)) {
+        if (workload.type != u"Deployment" && workload.type != u"StatefulSet") {
+            continue;
+        }
+        const auto there = std::ranges::count_if(workload.pods,
+            [&](const QJsonObject &pod) { return machines.contains(machineOfPod(pod)); });
+        if (there > 0) {
+            (there == workload.pods.size() ? gone : thinned).append(workload.fullName());
+        }
+    }
+    QStringList sentences;
+    if (!gone.isEmpty()) {
+        sentences << Text::tr("Without a pod until one starts elsewhere: %1.").arg(someOf(gone));
+    }
+    if (!thinned.isEmpty()) {
+        sentences << Text::tr("With fewer replicas: %1.").arg(someOf(thinned));
+    }
+    return sentences;
+}
+
+QString consequenceOfLosing(const ObservedCastle &seen, const QStringList &machines)
+{
+    QStringList sentences;
+    EtcdVotes votes = etcdVotes(seen);
+    const auto isLost = [&machines](const QString &name) { return machines.contains(name); };
+    if (std::ranges::any_of(votes.members, isLost)) {
+        votes.well.removeIf(isLost);
+        sentences << votes.toText();
+    }
+    sentences += consequencesForWorkloads(seen, machines) + consequencesForVolumes(seen, machines);
+    if (sentences.isEmpty()) {
+        return seen.objects[Watched::Pods].isEmpty() ? Text::tr("What ran there is not known.")
+                                                     : Text::tr("No application has a pod there.");
+    }
+    return sentences.join(u' ');
+}
+
+QString someOf(QStringList names)
+{
+    constexpr qsizetype kMost = 6;
+    names.removeDuplicates();
+    const QString first = names.mid(0, kMost).join(u", "_s);
+    return names.size() <= kMost ? first
+                                 : Text::tr("%1 and %2 more").arg(first).arg(names.size() - kMost);
+}
+
+} // namespace castello

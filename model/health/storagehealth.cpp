@@ -1,0 +1,240 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// Disks of hosts and machines, and Longhorn's volumes.
+// Source: longhorn-manager 1.12, k8s/pkg/apis/longhorn/v1beta2, volume.go and node.go.
+#include "model/base/text.h"
+#include "model/edit/itempath.h"
+#include "model/health/assess.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kNearlyFull = 95; ///< per cent
+
+QString shareText(qint64 used, qint64 size)
+{
+    return Text::tr("%1% of %2 used").arg(used * 100 / size).arg(bytesText(size));
+}
+
+HealthItem hostDisk(const HostRef &host, const HostCapacity &capacity)
+{
+    constexpr qint64 kMebibyte = 1024 * 1024;
+    HealthItem item {HealthKind::Disk, host.toString(), {}, {hostPath(host)}};
+    item.words = shareText(capacity.usedDisk.count * kMebibyte, capacity.disk.count * kMebibyte);
+    if (capacity.usedDisk.count * 100 >= capacity.disk.count * kNearlyFull) {
+        item.set(HealthState::Degraded,
+            u"NearlyFull"_s,
+            item.words,
+            {Text::tr("The host's storage for disks is nearly full."),
+                Text::tr("Delete snapshots or VMs there, or enlarge the storage.")});
+        item.consequence = Text::tr("On thin storage, every VM there stalls once it is full.");
+    }
+    return item;
+}
+
+HealthItem systemDisk(
+    const ObservedCastle &seen, const InspectedMachine &machine, const ObjectCondition &pressure)
+{
+    HealthItem item {HealthKind::Disk, machine.name + u"/system"_s, {}, machine.items};
+    item.since = pressure.since;
+    if (const UsageSeries usage = seen.usage[u"machine/"_s + machine.name]; usage.limit.disk > 0) {
+        item.words = shareText(usage.points.last().disk, usage.limit.disk);
+    }
+    if (pressure.isTrue()) {
+        item.set(HealthState::Failed,
+            u"DiskPressure"_s,
+            pressure.message,
+            {Text::tr("The system disk is full of images, logs or files of pods."),
+                Text::tr(
+                    "“castello top” shows which pods fill it; or raise systemDisk of its group and "
+                    "deploy.")});
+        item.consequence
+            = Text::tr("The kubelet evicts pods, and no new ones are scheduled there.");
+    }
+    return item;
+}
+
+QList<HealthItem> longhornDisks(const InspectedMachine &machine, const QJsonObject &object)
+{
+    QList<HealthItem> items;
+    const QJsonObject disks = object[u"status"][u"diskStatus"].toObject();
+    for (const QString &name : disks.keys()) {
+        HealthItem item {HealthKind::Disk,
+            machine.name + u'/' + (disks.size() == 1 ? u"longhorn"_s : name),
+            {},
+            machine.items + QStringList {u"components.longhorn"_s}};
+        const qint64 size = disks[name][u"storageMaximum"].toInteger();
+        const qint64 left = disks[name][u"storageAvailable"].toInteger();
+        const ObjectCondition ready = conditionIn(disks[name], u"Ready");
+        const ObjectCondition room = conditionIn(disks[name], u"Schedulable");
+        item.since = room.since;
+        if (size > 0 && size < (qint64(1) << 54) && left >= 0 && left <= size) {
+            item.words = shareText(size - left, size);
+        }
+        if (ready.isFalse()) {
+            item.set(HealthState::Failed,
+                ready.reason,
+                ready.message,
+                {Text::tr("Longhorn cannot use the disk: it is not mounted, or is another one than "
+                          "before."),
+                    Text::tr("See that the VM has its data disk; the kernel's log says whether it "
+                             "was mounted.")});
+            item.consequence = Text::tr("The replicas on it do not count.");
+        } else if (room.isFalse() && room.reason == u"DiskPressure") {
+            item.set(HealthState::Degraded,
+                room.reason,
+                room.message,
+                {Text::tr("Longhorn's disk is full, or all of it is promised to replicas."),
+                    Text::tr("Delete snapshots or volumes, or enlarge the data disk of its group "
+                             "and deploy.")});
+            item.consequence
+                = Text::tr("No replica is placed there, and those that grow may fail.");
+        }
+        items.append(item);
+    }
+    return items;
+}
+
+QString usersOf(const QJsonObject &volume)
+{
+    QStringList pods;
+    for (const QJsonValue user :
+        volume[u"status"][u"kubernetesStatus"][u"workloadsStatus"].toArray()) {
+        pods.append(user[u"podName"].toString());
+    }
+    return pods.isEmpty() ? QString() : u' ' + Text::tr("Used by: %1.").arg(someOf(pods));
+}
+
+HealthItem volumeItem(
+    const ObservedCastle &seen, const QJsonObject &volume, const QStringList &places)
+{
+    const QJsonValue status = volume[u"status"];
+    HealthItem item {HealthKind::Volume, nameOfVolume(volume)};
+    item.items = seen.itemsIn(item.name.section(u'/', 0, 0)) << u"components.longhorn"_s;
+    const QString robustness = status[u"robustness"].toString();
+    const ObjectCondition scheduled = conditionIn(status, u"Scheduled");
+    const int wanted = volume[u"spec"][u"numberOfReplicas"].toInt();
+    QStringList lost = places;
+    lost.removeIf([&seen](const QString &machine) { return !seen.isDown(machine); });
+    const Diagnosis ofMachines {
+        Text::tr("Replicas lie on machines that are down: %1.").arg(someOf(lost)),
+        Text::tr("Bring those machines back; do not destroy them, they hold the data.")};
+    if (robustness == u"faulted" || (!places.isEmpty() && lost.size() == places.size())) {
+        item.set(HealthState::Failed,
+            u"faulted"_s,
+            scheduled.message,
+            !lost.isEmpty()
+                ? ofMachines
+                : Diagnosis {Text::tr("Every replica has failed, often on a full or broken disk."),
+                      Text::tr("Salvage a replica on Longhorn's page, or restore a backup.")});
+        item.consequence = Text::tr("Its data cannot be read or written.") + usersOf(volume);
+    } else if (robustness == u"degraded" || scheduled.isFalse() || !lost.isEmpty()) {
+        item.set(HealthState::Degraded,
+            u"degraded"_s,
+            scheduled.message,
+            !lost.isEmpty() ? ofMachines
+                : scheduled.isFalse()
+                ? Diagnosis {Text::tr("Too few machines have room for its replicas."),
+                      Text::tr("Add a worker with a data disk, or ask for fewer replicas.")}
+                : Diagnosis {Text::tr("A replica has failed, and Longhorn rebuilds it."),
+                      Text::tr("Restart no machine until it is healthy again.")});
+        const qsizetype left
+            = std::clamp<qsizetype>(places.size() - lost.size(), 1, std::max(wanted - 1, 1));
+        item.consequence
+            = (left == 1
+                      ? Text::tr("Its data has no copy: it is lost with the last replica.")
+                      : Text::tr("At most %1 of %2 replicas hold its data.").arg(left).arg(wanted))
+            + usersOf(volume);
+        item.since = robustness == u"degraded" ? timeOf(status[u"lastDegradedAt"]) : QDateTime();
+    } else {
+        item.words = Text::tr("%n replica(s), %1", nullptr, wanted)
+                         .arg(printable(status[u"state"].toString()));
+    }
+    return item;
+}
+
+HealthItem claimDisk(const UsageSeries &claim)
+{
+    HealthItem item {HealthKind::Disk, claim.name, u"PersistentVolumeClaim"_s, claim.items};
+    item.words = shareText(claim.points.last().disk, claim.limit.disk);
+    if (claim.points.last().disk * 100 >= claim.limit.disk * kNearlyFull) {
+        item.set(HealthState::Degraded,
+            u"NearlyFull"_s,
+            item.words,
+            {Text::tr("The volume is nearly full."),
+                Text::tr("Ask for more storage in its claim, or delete data.")});
+        item.consequence = Text::tr("Its application cannot write once it is full.");
+    }
+    return item;
+}
+
+} // namespace
+
+QMap<QString, QStringList> replicaPlaces(const ObservedCastle &seen)
+{
+    QMap<QString, QStringList> places;
+    for (const QJsonObject &object : seen.objects[Watched::LonghornMachines]) {
+        for (const QJsonValue disk : object[u"status"][u"diskStatus"].toObject()) {
+            for (const QString &replica :
+                disk[u"scheduledReplica"].toObject().keys()) { // VOLUME-r-ID
+                places[replica.section(u"-r-"_s, 0, -2)].append(
+                    object[u"metadata"][u"name"].toString());
+            }
+        }
+    }
+    return places;
+}
+
+QString nameOfVolume(const QJsonObject &volume)
+{
+    const QJsonValue claim = volume[u"status"][u"kubernetesStatus"];
+    // A volume that was kept remembers the claim, which another one may have by now.
+    const bool isClaimed
+        = !claim[u"pvcName"].toString().isEmpty() && claim[u"lastPVCRefAt"].toString().isEmpty();
+    return isClaimed ? claim[u"namespace"].toString() + u'/' + claim[u"pvcName"].toString()
+                     : volume[u"metadata"][u"name"].toString();
+}
+
+QList<HealthItem> storageHealth(const ObservedCastle &seen)
+{
+    QList<HealthItem> items;
+    for (const auto &[host, capacity] : seen.hosts.asKeyValueRange()) {
+        if (capacity.isOnline && capacity.disk.count > 0
+            && !seen.providerTroubles.contains(host.provider)) {
+            items.append(hostDisk(host, capacity));
+        }
+    }
+    if (seen.kubernetesTrouble) {
+        return items;
+    }
+    for (const InspectedMachine &machine : seen.machines) {
+        const auto pressure
+            = conditionIn(seen.kubernetesNode(machine.name).value(u"status"), u"DiskPressure");
+        if (!pressure.status.isEmpty() && !seen.isDown(machine.name)) {
+            items.append(systemDisk(seen, machine, pressure));
+            items += longhornDisks(machine,
+                seen.objects[Watched::LonghornMachines].value(
+                    u"longhorn-system/"_s + machine.name));
+        }
+    }
+    const QMap<QString, QStringList> places = replicaPlaces(seen);
+    for (const QJsonObject &volume : seen.objects[Watched::Volumes]) {
+        items.append(volumeItem(seen, volume, places[volume[u"metadata"][u"name"].toString()]));
+    }
+    for (const UsageSeries &series : seen.usage) {
+        if (series.kind == UsageSeries::Kind::Claim && series.limit.disk > 0
+            && series.isCurrent(seen.now)) {
+            items.append(claimDisk(series));
+        }
+    }
+    return items;
+}
+
+} // namespace castello

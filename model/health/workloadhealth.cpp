@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// Workloads, judged by their pods: a controller's own count lags behind a lost machine.
+#include "model/base/text.h"
+#include "model/health/assess.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// What the pods of a workload come to.
+struct PodTally
+{
+    int ready = 0;
+    std::optional<Trouble> trouble; ///< the first that will not pass by itself
+    bool isRestarting = false; ///< that is a container which runs now, and did not a moment ago
+    QStringList lostMachines;
+    QDateTime readySince;
+    QDateTime unreadySince;
+    QList<LogSource> logs;
+};
+
+/// A kubelet says why a pull failed once, and then only that it backs off; its event keeps the
+/// cause.
+QString pullFailureOf(const ObservedCastle &seen, const QJsonObject &pod)
+{
+    for (const QJsonObject &event : seen.objects[Watched::Events]) {
+        const QString message = event[u"message"].toString();
+        if (event[u"involvedObject"][u"uid"] == pod[u"metadata"][u"uid"]
+            && message.startsWith(u"Failed to pull")) {
+            return message;
+        }
+    }
+    return {};
+}
+
+bool wasOomKilled(const QJsonObject &pod, const QString &container)
+{
+    return std::ranges::any_of(
+        pod[u"status"][u"containerStatuses"].toArray(), [&](const QJsonValue &status) {
+            return status[u"name"] == container
+                && status[u"lastState"][u"terminated"][u"reason"] == "OOMKilled"_L1;
+        });
+}
+
+std::optional<Trouble> lastingTroubleOf(const ObservedCastle &seen, const QJsonObject &pod)
+{
+    constexpr qint64 kSchedulingSeconds = 60; // a volume is made, a machine gets ready
+    const ObjectCondition scheduled = conditionIn(pod[u"status"], u"PodScheduled");
+    if (scheduled.reason == u"Unschedulable"
+        && scheduled.since.secsTo(seen.now) > kSchedulingSeconds) {
+        return Trouble {u"pod"_s, scheduled.reason, scheduled.message};
+    }
+    for (Trouble trouble : containerTroubles(pod[u"status"].toObject())) {
+        if (trouble.isUnderWay() || trouble.state == u"NotReady") {
+            continue;
+        }
+        if (const QString cause
+            = trouble.state.contains(u"ImagePull") ? pullFailureOf(seen, pod) : QString();
+            !cause.isEmpty()) {
+            trouble.words = cause;
+        } else if (wasOomKilled(pod, trouble.part)) {
+            trouble.state = u"OOMKilled"_s;
+        }
+        return trouble;
+    }
+    return std::nullopt;
+}
+
+/// Without a readiness probe, a container that keeps dying is ready most of the time.
+std::optional<Trouble> restartsOf(const ObservedCastle &seen, const QJsonObject &pod)
+{
+    constexpr int kSeveral = 3;
+    for (const QJsonValue status : pod[u"status"][u"containerStatuses"].toArray()) {
+        const QJsonValue last = status[u"lastState"][u"terminated"];
+        const QDateTime end = timeOf(last[u"finishedAt"]);
+        // Its machine's restart ends it with the reason `Unknown`.
+        const bool died = last[u"reason"] == "Error"_L1 || last[u"reason"] == "OOMKilled"_L1;
+        if (died && status[u"restartCount"].toInt() >= kSeveral && end.isValid()
+            && end.secsTo(seen.now) < kProgressSeconds) {
+            return Trouble {status[u"name"].toString(),
+                last[u"reason"].toString(),
+                last[u"message"].toString()};
+        }
+    }
+    return std::nullopt;
+}
+
+PodTally tally(const ObservedCastle &seen, const Workload &workload)
+{
+    PodTally all;
+    for (const QJsonObject &pod : workload.pods) {
+        const ObjectCondition ready = conditionIn(pod[u"status"], u"Ready");
+        QList<LogSource> logs = logsOfPod(pod);
+        if (seen.isDown(machineOfPod(pod))) {
+            all.lostMachines.append(machineOfPod(pod));
+        } else if (ready.isTrue()) {
+            ++all.ready;
+            all.readySince = std::max(all.readySince, ready.since);
+            if (!all.trouble) {
+                all.trouble = restartsOf(seen, pod);
+                all.isRestarting = all.trouble.has_value();
+            }
+        } else {
+            const QDateTime since = ready.since.isValid()
+                ? ready.since
+                : timeOf(pod[u"metadata"][u"creationTimestamp"]);
+            all.unreadySince
+                = all.unreadySince.isValid() ? std::min(all.unreadySince, since) : since;
+            if (!all.trouble && (all.trouble = lastingTroubleOf(seen, pod))) {
+                std::ranges::stable_partition(
+                    logs, [&all](const LogSource &it) { return it.name == all.trouble->part; });
+                std::swap(logs, all.logs); // so that they come first
+            }
+        }
+        all.logs += logs;
+    }
+    const ObjectCondition refusal = conditionIn(workload.object[u"status"], u"ReplicaFailure");
+    if (!all.trouble && refusal.isTrue()) {
+        all.trouble = Trouble {u"pod"_s, refusal.reason, refusal.message};
+        all.unreadySince = refusal.since;
+    }
+    const ObjectCondition rollout = conditionIn(workload.object[u"status"], u"Progressing");
+    if (!all.trouble && rollout.isFalse()) {
+        all.trouble = Trouble {u"pod"_s, rollout.reason, rollout.message};
+    }
+    return all;
+}
+
+} // namespace
+
+HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
+{
+    HealthItem item {
+        HealthKind::Workload, workload.fullName(), workload.type, seen.itemsIn(workload.space)};
+    const PodTally pods = tally(seen, workload);
+    item.logs = pods.logs;
+    item.replicas = workload.wantedReplicas();
+    for (const QJsonObject &pod :
+        workload.type == u"DaemonSet" ? QList<QJsonObject>() : workload.pods) {
+        item.items += seen.machines[machineOfPod(pod)].items;
+    }
+    item.words = Text::tr("%1 of %2 ready").arg(pods.ready).arg(item.replicas);
+    if (item.replicas == 0 && workload.type != u"DaemonSet"
+        && (workload.space == u"flux-system"
+            || (seen.castle.apps.contains(workload.space)
+                && seen.castle.apps[workload.space].replicas > 0))) {
+        item.set(HealthState::Suspended,
+            u"ScaledToZero"_s,
+            item.words,
+            {Text::tr("Somebody scaled it to 0."),
+                Text::tr("Scale it up again: “castello scale”.")});
+        item.consequence = Text::tr("No replica is ready: it does not answer.");
+        return item;
+    }
+    if (!pods.trouble && pods.ready >= item.replicas) {
+        item.since = pods.readySince;
+        return item;
+    }
+    const HealthState state = pods.ready == 0 ? HealthState::Failed : HealthState::Degraded;
+    // Without any pod, since its controller misses one.
+    item.since = workload.pods.isEmpty() && !pods.trouble
+        ? conditionIn(workload.object[u"status"], u"Available").since
+        : pods.unreadySince;
+    const Diagnosis unknown {
+        Text::tr("Its pods do not become ready."), Text::tr("Its events and its log say why.")};
+    if (pods.trouble) {
+        item.set(state,
+            pods.trouble->state,
+            pods.trouble->words,
+            diagnose(*pods.trouble).value_or(unknown));
+    } else if (!pods.lostMachines.isEmpty()) {
+        item.set(state,
+            u"MachineDown"_s,
+            item.words,
+            {Text::tr("It has pods on machines that are down: %1.").arg(someOf(pods.lostMachines)),
+                workload.type == u"Deployment"
+                    ? Text::tr("Bring those back; else Kubernetes starts the pods elsewhere after "
+                               "five minutes.")
+                    : Text::tr("Bring those back.")});
+    } else if (item.since.isValid() && item.since.secsTo(seen.now) > kProgressSeconds) {
+        item.set(state, u"NotReady"_s, item.words, unknown);
+    } else {
+        item.state = HealthState::Progressing;
+        return item;
+    }
+    item.consequence = pods.isRestarting
+        ? Text::tr("It has been restarted several times, and answers in between.")
+        : pods.ready == 0 ? Text::tr("No replica is ready: it does not answer.")
+        : pods.ready >= item.replicas
+        ? Text::tr("The rollout is stuck; the old replicas still answer.")
+        : Text::tr("%1 of %2 replicas answer.").arg(pods.ready).arg(item.replicas);
+    return item;
+}
+
+QList<HealthItem> workloadHealth(const ObservedCastle &seen)
+{
+    QList<HealthItem> items;
+    for (const Workload &workload : workloadsOf(seen)) {
+        const HealthItem item = healthOf(seen, workload);
+        if (workload.type != u"Job" || item.needsAttention()) { // which come and go
+            items.append(item);
+        }
+    }
+    return items;
+}
+
+} // namespace castello

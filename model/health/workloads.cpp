@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/health/workloads.h"
+
+#include "model/base/text.h"
+
+#include <QJsonArray>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A Deployment's ReplicaSet is called after it, with the hash of the template behind.
+Workload ownerOf(const QJsonObject &pod)
+{
+    const QJsonValue meta = pod[u"metadata"];
+    const QString space = meta[u"namespace"].toString();
+    const QString kind = meta[u"ownerReferences"][0][u"kind"].toString();
+    const QString name = meta[u"ownerReferences"][0][u"name"].toString();
+    if (kind.isEmpty() || kind == u"Node") {
+        return {u"Pod"_s, space, meta[u"name"].toString()};
+    }
+    return kind == u"ReplicaSet" ? Workload {u"Deployment"_s, space, name.section(u'-', 0, -2)}
+                                 : Workload {kind, space, name};
+}
+
+QString idOf(const Workload &workload)
+{
+    return workload.type.toLower() + u'/' + workload.fullName();
+}
+
+/// On a lost machine a pod never ends, and a StatefulSet makes no other in its place.
+bool isOver(const ObservedCastle &seen, const QJsonObject &pod)
+{
+    const QString phase = pod[u"status"][u"phase"].toString();
+    return phase == u"Succeeded" || phase == u"Failed"
+        || (pod[u"metadata"][u"deletionTimestamp"].isString() && !seen.isDown(machineOfPod(pod)));
+}
+
+QString listOf(const QList<Workload> &workloads)
+{
+    QStringList ids;
+    for (const Workload &workload : workloads) {
+        ids.append(idOf(workload));
+    }
+    return ids.join(u", "_s);
+}
+
+} // namespace
+
+int Workload::wantedReplicas() const
+{
+    if (object.isEmpty()) {
+        return int(pods.size());
+    }
+    return type == u"DaemonSet" ? object[u"status"][u"desiredNumberScheduled"].toInt()
+                                : object[u"spec"][u"replicas"].toInt(1);
+}
+
+QList<Workload> workloadsOf(const ObservedCastle &seen)
+{
+    QMap<QString, Workload> all;
+    for (const auto &[kind, type] : {std::pair(Watched::Deployments, u"Deployment"_s),
+             std::pair(Watched::StatefulSets, u"StatefulSet"_s),
+             std::pair(Watched::DaemonSets, u"DaemonSet"_s)}) {
+        for (const QJsonObject &object : seen.objects[kind]) {
+            const QJsonValue meta = object[u"metadata"];
+            const Workload workload {
+                type, meta[u"namespace"].toString(), meta[u"name"].toString(), object};
+            all.insert(idOf(workload), workload);
+        }
+    }
+    for (const QJsonObject &pod : seen.objects[Watched::Pods]) {
+        if (!isOver(seen, pod)) {
+            const Workload owner = ownerOf(pod);
+            const auto known = all.find(idOf(owner));
+            (known == all.end() ? all.insert(idOf(owner), owner) : known)->pods.append(pod);
+        }
+    }
+    return all.values();
+}
+
+Result<Workload> findWorkload(const ObservedCastle &seen, const QString &name)
+{
+    const QList<Workload> all = workloadsOf(seen);
+    QList<Workload> found = all;
+    found.removeIf([&name](const Workload &it) {
+        return name != idOf(it) && name != it.fullName() && name != it.name;
+    });
+    if (found.size() == 1) {
+        return found.first();
+    }
+    if (found.size() > 1) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("“%1” may mean several workloads; name one of these: %2")
+                .arg(name, listOf(found)));
+    }
+    if (const QJsonObject pod = seen.objects[Watched::Pods].value(name); !pod.isEmpty()) {
+        return Workload {u"Pod"_s, name.section(u'/', 0, 0), name.section(u'/', 1), {}, {pod}};
+    }
+    return failure(ErrorCode::NotFound,
+        Text::tr(
+            "No machine, workload or pod is called “%1”; “castello health FILE --all” lists what "
+            "there is")
+            .arg(name));
+}
+
+QString machineOfPod(const QJsonObject &pod)
+{
+    return pod[u"spec"][u"nodeName"].toString();
+}
+
+QList<LogSource> logsOfPod(const QJsonObject &pod)
+{
+    QList<LogSource> logs;
+    for (const QStringView list : {u"containers", u"initContainers"}) {
+        for (const QJsonValue container : pod[u"spec"][list].toArray()) {
+            logs.append({LogSource::Kind::Container,
+                machineOfPod(pod),
+                container[u"name"].toString(),
+                pod[u"metadata"][u"namespace"].toString(),
+                pod[u"metadata"][u"name"].toString()});
+        }
+    }
+    return logs;
+}
+
+} // namespace castello

@@ -1,0 +1,119 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+"""health, events, logs, top and operations on the sample, over sockets; kubectl sees the same."""
+
+import json
+import shutil
+import signal
+import time
+import unittest
+
+from workbench import SampleCase, on_lab
+
+
+class LookingInside(SampleCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        deployed = cls.bench.run("deploy", cls.castle, "--yes", *on_lab())
+        assert deployed.code == 0, deployed
+
+    def castello(self, command, *arguments, code=0):
+        return self.ok(self.bench.run(command, self.castle, *on_lab(*arguments)), code)
+
+    def lines(self, command, *arguments):
+        return [json.loads(line) for line in self.castello(command, *arguments, "--json").out.splitlines()]
+
+    def health_until(self, code):
+        deadline = time.monotonic() + 90
+        while (outcome := self.bench.run("health", self.castle, *on_lab())).code != code:
+            self.assertLess(time.monotonic(), deadline, outcome)
+        return outcome.out
+
+    def follow(self, command, *arguments):
+        process = self.bench.start(command, self.castle, *on_lab(*arguments, "--follow"))
+        self.addCleanup(process.stdout.close)
+        self.addCleanup(process.kill)
+        return process
+
+    def end(self, process):
+        process.send_signal(signal.SIGINT)
+        process.stdout.read()
+        self.assertEqual(process.wait(), 0)
+
+    def test_1_all_is_well(self):
+        self.health_until(0)
+        report = self.lines("health")[0]
+        self.assertTrue(report["healthy"])
+        self.assertLessEqual({"host/home/pve", "service/worker-1/kubelet", "disk/worker-1/longhorn", "etcd/tazlab",
+                              "helmrelease/longhorn-system/longhorn"}, {item["id"] for item in report["items"]})
+        self.assertIn("machine/worker-3", self.castello("top").out)
+        self.assertGreater(self.lines("top", "worker-1")[0]["usage"][-1]["receivedPerSecond"], 0)
+
+    def test_2_trouble_is_told_as_it_comes(self):
+        health = self.follow("health")
+        self.assertIn("healthy", health.stdout.readline())
+        self.ok(self.bench.lab("mishap", "crashing-image", "helm-controller"))
+        self.assertIn("helm-controller (CrashLoopBackOff)", next(line for line in health.stdout if "helm-controller (" in line))
+        self.end(health)
+        self.assertIn("Remedy:", self.health_until(2))
+        self.assertIn("told to crash", self.castello("logs", "helm-controller", "--previous").out)
+        self.assertIn("BackOff", [event["reason"] for event in self.lines("events", "helm-controller")])
+        self.ok(self.bench.lab("mishap", "none"))
+        self.health_until(0)
+
+    def test_3_logs_go_on(self):
+        for name in ("worker-1/kubelet", "source-controller"):
+            with self.subTest(name):
+                log = self.follow("logs", name, "--tail", "1")
+                numbers = (int(line.split()[-1]) for line in log.stdout if "rehearsal line" in line)
+                first = next(numbers)
+                self.assertEqual([next(numbers), next(numbers)], [first + 1, first + 2])
+                self.end(log)
+        self.assertEqual(self.castello("logs", "worker-1/kubelet", "--tail", "0").out, "")
+        self.assertIn("[talos]", self.castello("logs", "worker-1").out)
+
+    @unittest.skipUnless(shutil.which("kubectl"), "needs kubectl")
+    def test_4_kubectl_sees_the_same(self):
+        config = self.ok(self.bench.run("kubeconfig", self.castle, "--provider", "lab")).out
+        (self.bench.folder / "kubeconfig").write_text(config)
+        port = self.bench.control(request="resolve", host="192.168.1.150", port=6443)["port"]
+
+        def kubectl(line):
+            return self.ok(self.bench.run_raw(["kubectl", "--kubeconfig", "kubeconfig", "-s", f"https://127.0.0.1:{port}", *line.split()])).out
+
+        ours = self.lines("logs", "source-controller", "--tail", "-1")
+        space, pod, _ = ours[0]["source"].split("/")
+        self.assertEqual(kubectl(f"logs -n {space} {pod}").splitlines()[:len(ours)], [line["line"].split(" ", 1)[1] for line in ours])
+        self.assertEqual(set(kubectl("get nodes -o jsonpath={.items[*].metadata.name}").split()),
+                         {item["name"] for item in self.lines("health")[0]["items"] if item["kind"] == "machine"})
+        self.castello("restart", "source-controller", "--yes")  # so that some are not an hour old
+        kept = {event["id"] for event in self.lines("events", "--tail", "-1")}
+        theirs = {event["metadata"]["uid"] for event in json.loads(kubectl("get events -A -o json"))["items"]}
+        kept |= {event["id"] for event in self.lines("events", "--tail", "-1")}
+        self.assertTrue(theirs)
+        self.assertLessEqual(theirs, kept)
+
+    def test_5_operations_ask_first(self):
+        self.assertIn("Drain worker-1", self.castello("restart", "worker-1", code=1).out)
+        self.assertNotIn("Operation", [event["reason"] for event in self.lines("events", "worker-1")])
+        self.castello("drain", "worker-1", "--yes")
+        self.assertIn("SchedulingDisabled", self.health_until(2))
+        self.castello("uncordon", "worker-1", "--yes")
+        self.castello("restart", "worker-1", "--yes")
+        self.health_until(0)
+        self.assertIn("number of replicas", self.castello("scale", "helm-controller", "many", code=1).err)
+
+    def test_6_says_what_it_cannot(self):
+        self.assertIn("kubelet", self.castello("logs", "worker-1/kublet", code=1).err)
+        self.assertIn("count of its group", self.castello("scale", "worker-1", "4", code=1).err)
+        self.assertIn("pod/flux-system/helm-controller-", self.castello("top", "helm-controller").out)
+        self.castello("scale", "source-controller", "0", "--yes")
+        self.assertIn("ScaledToZero", self.health_until(2))
+        self.ok(self.bench.lab("outage", "home/pve", "0"))
+        self.assertIn("No kubelet", self.castello("top", code=1).err)
+        self.assertIn("is offline", self.castello("restart", "worker-1", code=1).err)
+
+
+if __name__ == "__main__":
+    unittest.main()
