@@ -25,6 +25,9 @@ foreach(name tst_realcharts tst_realremoval)
         "CASTELLO_SOURCE_DIR=${CMAKE_SOURCE_DIR};CASTELLO_BINARY_DIR=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/acceptance")
 endforeach()
 
+castello_add_test(kubernetes/tst_realwatch LINK castello_kubernetes castello_secrets)
+set_tests_properties(tst_realwatch PROPERTIES LABELS conformance)
+
 castello_add_test(talos/tst_realtalos LINK castello_secrets castello_test_schema)
 set_tests_properties(tst_realtalos PROPERTIES LABELS conformance TIMEOUT 3600)
 add_test(NAME tst_talosctl COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/talos/tst_talosctl.py)

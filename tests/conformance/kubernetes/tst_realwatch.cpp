@@ -1,0 +1,199 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// Lists, watches and health against Kubernetes' own API server, controller manager and scheduler.
+#include "backends/kubernetes/kubernetesclient.h"
+#include "backends/kubernetes/kubernetesstreams.h"
+#include "backends/secrets/pki/pki.h"
+#include "model/health/assess.h"
+#include "model/health/castleevent.h"
+#include "model/yaml/yamljson.h"
+#include "model/yaml/yamlreader.h"
+#include "tests/support/await.h"
+#include "tests/support/files.h"
+#include "tests/support/says.h"
+
+#include <QJsonDocument>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTcpServer>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <list>
+
+using namespace castello;
+using namespace castello::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int kPatience = 120'000;
+
+QString freePort()
+{
+    QTcpServer probe;
+    return probe.listen(QHostAddress::LocalHost) ? QString::number(probe.serverPort()) : QString();
+}
+
+QByteArray deployment(const QByteArray &name, const QByteArray &container)
+{
+    return "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: web, name: " + name
+        + "}, spec: {selector: {matchLabels: {a: " + name + "}}, template: {metadata: {labels: {a: "
+        + name + "}}, spec: {containers: [{name: c, image: i, " + container + "}]}}}}";
+}
+
+} // namespace
+
+class TestRealWatch : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (QStandardPaths::findExecutable(u"kube-scheduler"_s).isEmpty()) {
+            QSKIP("needs etcd and Kubernetes' servers, which ./dev conformance brings");
+        }
+        const QDateTime now = QDateTime::currentDateTimeUtc().addSecs(-60);
+        const CertificateAndKey ca
+            = *createAuthority({KeyType::EcdsaP256, {u"kubernetes"_s}, {}, {}, {}, now});
+        CertificateProfile profile {KeyType::EcdsaP256,
+            {u"system:masters"_s},
+            u"admin"_s,
+            {},
+            {*IpAddress::parse(u"127.0.0.1")},
+            now};
+        profile.isClient = profile.isServer = true;
+        const CertificateAndKey both = *issueCertificate(profile, ca);
+        const QString port = freePort();
+        const QString server = u"https://127.0.0.1:"_s + port;
+        const QString store = u"http://127.0.0.1:"_s + freePort();
+        QVERIFY(writeFile(m_folder.filePath(u"ca"_s), ca.certificate)
+            && writeFile(m_folder.filePath(u"crt"_s), both.certificate)
+            && writeFile(m_folder.filePath(u"key"_s), both.key.reveal().toByteArray())
+            && writeFile(m_folder.filePath(u"config"_s),
+                "{current-context: a, contexts: [{name: a, context: {cluster: a, user: a}}], "
+                "clusters: [{name: a, cluster: {certificate-authority: ca, server: '"
+                    + server.toLatin1()
+                    + "'}}], users: [{name: a, user: {client-certificate: crt, client-key: "
+                      "key}}]}"));
+        start(
+            u"etcd --listen-client-urls=%1 --advertise-client-urls=%1 --listen-peer-urls=http://127.0.0.1:%2"_s
+                .arg(store, freePort()));
+        start(
+            u"kube-apiserver --etcd-servers=%1 --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port=%2 --tls-cert-file=crt --tls-private-key-file=key --client-ca-file=ca --service-account-issuer=a --service-account-key-file=key --service-account-signing-key-file=key --endpoint-reconciler-type=none --allow-privileged"_s
+                .arg(store, port));
+        m_client = *KubernetesClient::create(
+            {QUrl(server), ca.certificate, both}, std::make_shared<DirectAddressMap>());
+        QTRY_VERIFY_WITH_TIMEOUT(await(m_client->readyz({})).has_value(), kPatience);
+        for (const QString &program : {u"kube-controller-manager"_s, u"kube-scheduler"_s}) {
+            start(program + u" --kubeconfig=config --leader-elect=false --secure-port=0"_s);
+        }
+        QVERIFY(apply("{apiVersion: v1, kind: Namespace, metadata: {name: web, labels: "
+                      "{pod-security.kubernetes.io/enforce: baseline}}}"));
+    }
+
+    void cleanupTestCase()
+    {
+        for (QProcess &program : m_programs) {
+            program.kill();
+            program.waitForFinished();
+        }
+    }
+
+    void watchesFromTheVersionOfAList()
+    {
+        const auto list = await(listWatched(m_client->route(), Watched::Deployments, {}));
+        QVERIFY(apply(deployment("brief", "env: [{name: A, value: hunter2}]")));
+        QVERIFY(await(
+            m_client->objects().remove({u"apps/v1"_s, u"Deployment"_s, u"web"_s, u"brief"_s}, {})));
+        std::stop_source stop;
+        QList<QJsonObject> told;
+        const OnObject tell = [&](const QString &name, const QJsonObject &object) {
+            QCOMPARE(name, u"web/brief"_s);
+            told << object;
+            if (object.isEmpty()) {
+                stop.request_stop();
+            }
+        };
+        QCOMPARE(codeOf(await(watchKubernetes(m_client->route(),
+                     Watched::Deployments,
+                     list.value().version,
+                     tell,
+                     stop.get_token()))),
+            ErrorCode::Cancelled);
+        QCOMPARE(told.first().value(u"spec")[u"replicas"].toInt(), 1);
+        QVERIFY(!QJsonDocument(told.first()).toJson().contains("hunter2"));
+    }
+
+    void understandsItsRefusals()
+    {
+        const KubernetesRoute route = m_client->route();
+        QCOMPARE(codeOf(await(listWatched(route, Watched::Volumes, {}))), ErrorCode::NotFound);
+        const LogOrder order {
+            {LogSource::Kind::Container, {}, u"c"_s, u"web"_s, u"gone"_s}, 5, true};
+        QCOMPARE(codeOf(await(streamPodLog(route, order, [](QByteArrayView) { }, {}))),
+            ErrorCode::NotFound);
+    }
+
+    void namesWhatItsControllersSay()
+    {
+        QVERIFY(apply(deployment("root", "securityContext: {privileged: true}")));
+        QVERIFY(apply(deployment("homeless", "tty: false")));
+        QTRY_VERIFY_WITH_TIMEOUT(look() && healthNamed(u"root"_s).reason == u"FailedCreate"
+                && healthNamed(u"homeless"_s).reason == u"Unschedulable"
+                && m_events.contains(u"FailedScheduling"_s),
+            kPatience);
+        CASTELLO_SAYS(healthNamed(u"root"_s).diagnosis.cause, u"Pod Security");
+        CASTELLO_SAYS(healthNamed(u"homeless"_s).diagnosis.remedy, u"add a worker");
+        const CastleEvent event
+            = m_events[u"FailedScheduling"_s]; // written by the newer events API
+        QVERIFY(event.isWarning && event.subject.startsWith(u"pod/web/homeless-"));
+        QCOMPARE_LT(event.time.secsTo(QDateTime::currentDateTimeUtc()), kPatience / 1000);
+    }
+
+private:
+    void start(const QString &line)
+    {
+        QProcess &program = m_programs.emplace_back();
+        program.setWorkingDirectory(m_folder.path());
+        program.setStandardErrorFile(QProcess::nullDevice());
+        program.startCommand(line);
+    }
+
+    bool apply(const QByteArray &yaml)
+    {
+        return await(
+            m_client->objects().apply(toJson(readYaml(yaml).value()).toObject(), u"test"_s, {}))
+            .has_value();
+    }
+
+    /// As if two minutes later.
+    bool look()
+    {
+        m_seen.now = QDateTime::currentDateTimeUtc().addSecs(120);
+        for (const Watched kind : {Watched::Pods, Watched::Deployments, Watched::Events}) {
+            m_seen.objects[kind] = await(listWatched(m_client->route(), kind, {})).value().objects;
+        }
+        for (const QJsonObject &object : std::as_const(m_seen.objects[Watched::Events])) {
+            const CastleEvent event = kubernetesEvent(m_seen, object);
+            if (!event.subject.contains(u"brief")) {
+                m_events.insert(event.reason, event);
+            }
+        }
+        return true;
+    }
+
+    [[nodiscard]] HealthItem healthNamed(const QString &name) const
+    {
+        return healthOf(m_seen, findWorkload(m_seen, name).value());
+    }
+
+    QTemporaryDir m_folder;
+    std::list<QProcess> m_programs;
+    std::optional<KubernetesClient> m_client;
+    ObservedCastle m_seen {Castle()};
+    QMap<QString, CastleEvent> m_events; ///< by reason
+};
+
+QTEST_GUILESS_MAIN(TestRealWatch)
+#include "tst_realwatch.moc"
