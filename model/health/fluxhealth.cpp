@@ -28,7 +28,7 @@ HealthItem fluxItem(
         item.items.prepend(type == u"Kustomization" ? itemOfKustomization(key.section(u'/', 1))
                                                     : u"gitops.workloads"_s);
     }
-    const ObjectCondition ready = conditionIn(object[u"status"], u"Ready");
+    const ObjectCondition ready = findCondition(object[u"status"], u"Ready");
     const QString consequence
         = Text::tr("Changes in Git do not reach the cluster through it; what runs goes on.");
     if (object[u"spec"][u"suspend"].toBool()) {
@@ -68,8 +68,8 @@ HealthItem certificateItem(
         {},
         seen.itemsIn(key.section(u'/', 0, 0)) << u"components.certManager"_s};
     const QJsonValue status = object[u"status"];
-    const ObjectCondition ready = conditionIn(status, u"Ready");
-    const ObjectCondition issuing = conditionIn(status, u"Issuing");
+    const ObjectCondition ready = findCondition(status, u"Ready");
+    const ObjectCondition issuing = findCondition(status, u"Issuing");
     const QDateTime end = timeOf(status[u"notAfter"]);
     const QDateTime renewal = timeOf(status[u"renewalTime"]);
     const QString names = someOf(object[u"spec"][u"dnsNames"].toVariant().toStringList());

@@ -103,7 +103,7 @@ Diagnosis diagnosisOfService(const Trouble &trouble)
 bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, HealthItem &item)
 {
     const QJsonObject object = seen.kubernetesNode(machine.name);
-    const ObjectCondition ready = conditionIn(object[u"status"], u"Ready");
+    const ObjectCondition ready = findCondition(object[u"status"], u"Ready");
     const bool isUnseen = seen.providerTroubles.contains(machine.host.provider);
     item.since = ready.isTrue() ? QDateTime() : ready.since;
     if (seen.hasNoPower(machine) && seen.isOffline(machine.host)) {
@@ -148,7 +148,7 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
 void findWeakness(const ObservedCastle &seen, const InspectedMachine &machine, HealthItem &item)
 {
     const QJsonObject object = seen.kubernetesNode(machine.name);
-    const ObjectCondition memory = conditionIn(object[u"status"], u"MemoryPressure");
+    const ObjectCondition memory = findCondition(object[u"status"], u"MemoryPressure");
     if (memory.isTrue()) {
         item.set(State::Degraded,
             u"MemoryPressure"_s,
@@ -184,7 +184,7 @@ void findWeakness(const ObservedCastle &seen, const InspectedMachine &machine, H
             {Text::tr("It was cordoned."), Text::tr("Uncordon it when the work on it is done.")});
         item.consequence = Text::tr("No pod is scheduled there.");
     } else {
-        item.since = conditionIn(object[u"status"], u"Ready").since;
+        item.since = findCondition(object[u"status"], u"Ready").since;
     }
 }
 
@@ -334,7 +334,7 @@ EtcdVotes etcdVotes(const ObservedCastle &seen)
         }
         votes.members.append(machine.name);
         const bool seemsWell = !isTold && !seen.hasNoPower(machine)
-            && conditionIn(seen.kubernetesNode(machine.name).value(u"status"), u"Ready").isTrue();
+            && findCondition(seen.kubernetesNode(machine.name).value(u"status"), u"Ready").isTrue();
         if (isTold ? etcd->isHealthy.value_or(false) : seemsWell) {
             votes.well.append(machine.name);
         } else if (!isTold && !seen.isDown(machine.name)) {

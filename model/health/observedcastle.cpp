@@ -35,7 +35,7 @@ bool ObservedCastle::isDown(const QString &machine) const
 {
     const auto known = machines.constFind(machine);
     return (known != machines.cend() && hasNoPower(*known))
-        || conditionIn(kubernetesNode(machine).value(u"status"), u"Ready").status == u"Unknown";
+        || findCondition(kubernetesNode(machine).value(u"status"), u"Ready").status == u"Unknown";
 }
 
 QJsonObject ObservedCastle::kubernetesNode(const QString &machine) const
@@ -62,7 +62,7 @@ QStringList ObservedCastle::itemsIn(const QString &space) const
     return components.contains(space) ? QStringList {components[space]} : QStringList();
 }
 
-ObjectCondition conditionIn(const QJsonValue &status, QStringView type)
+ObjectCondition findCondition(const QJsonValue &status, QStringView type)
 {
     for (const QJsonValue condition : status[u"conditions"].toArray()) {
         if (condition[u"type"].toString() == type) {

@@ -80,7 +80,7 @@ struct ObjectCondition
     [[nodiscard]] bool isTrue() const { return status == u"True"; }
     [[nodiscard]] bool isFalse() const { return status == u"False"; }
 };
-[[nodiscard]] ObjectCondition conditionIn(const QJsonValue &status, QStringView type);
+[[nodiscard]] ObjectCondition findCondition(const QJsonValue &status, QStringView type);
 
 /// RFC 3339; invalid for anything else.
 [[nodiscard]] QDateTime timeOf(const QJsonValue &text);

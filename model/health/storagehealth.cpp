@@ -72,8 +72,8 @@ QList<HealthItem> longhornDisks(const InspectedMachine &machine, const QJsonObje
             machine.items + QStringList {u"components.longhorn"_s}};
         const qint64 size = disks[name][u"storageMaximum"].toInteger();
         const qint64 left = disks[name][u"storageAvailable"].toInteger();
-        const ObjectCondition ready = conditionIn(disks[name], u"Ready");
-        const ObjectCondition room = conditionIn(disks[name], u"Schedulable");
+        const ObjectCondition ready = findCondition(disks[name], u"Ready");
+        const ObjectCondition room = findCondition(disks[name], u"Schedulable");
         item.since = room.since;
         if (size > 0 && size < (qint64(1) << 54) && left >= 0 && left <= size) {
             item.words = shareText(size - left, size);
@@ -119,7 +119,7 @@ HealthItem volumeItem(
     HealthItem item {HealthKind::Volume, nameOfVolume(volume)};
     item.items = seen.itemsIn(item.name.section(u'/', 0, 0)) << u"components.longhorn"_s;
     const QString robustness = status[u"robustness"].toString();
-    const ObjectCondition scheduled = conditionIn(status, u"Scheduled");
+    const ObjectCondition scheduled = findCondition(status, u"Scheduled");
     const int wanted = volume[u"spec"][u"numberOfReplicas"].toInt();
     QStringList lost = places;
     lost.removeIf([&seen](const QString &machine) { return !seen.isDown(machine); });
@@ -216,7 +216,7 @@ QList<HealthItem> storageHealth(const ObservedCastle &seen)
     }
     for (const InspectedMachine &machine : seen.machines) {
         const auto pressure
-            = conditionIn(seen.kubernetesNode(machine.name).value(u"status"), u"DiskPressure");
+            = findCondition(seen.kubernetesNode(machine.name).value(u"status"), u"DiskPressure");
         if (!pressure.status.isEmpty() && !seen.isDown(machine.name)) {
             items.append(systemDisk(seen, machine, pressure));
             items += longhornDisks(machine,

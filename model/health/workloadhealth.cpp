@@ -52,7 +52,7 @@ bool wasOomKilled(const QJsonObject &pod, const QString &container)
 std::optional<Trouble> lastingTroubleOf(const ObservedCastle &seen, const QJsonObject &pod)
 {
     constexpr qint64 kSchedulingSeconds = 60; // a volume is made, a machine gets ready
-    const ObjectCondition scheduled = conditionIn(pod[u"status"], u"PodScheduled");
+    const ObjectCondition scheduled = findCondition(pod[u"status"], u"PodScheduled");
     if (scheduled.reason == u"Unschedulable"
         && scheduled.since.secsTo(seen.now) > kSchedulingSeconds) {
         return Trouble {u"pod"_s, scheduled.reason, scheduled.message};
@@ -96,7 +96,7 @@ PodTally tally(const ObservedCastle &seen, const Workload &workload)
 {
     PodTally all;
     for (const QJsonObject &pod : workload.pods) {
-        const ObjectCondition ready = conditionIn(pod[u"status"], u"Ready");
+        const ObjectCondition ready = findCondition(pod[u"status"], u"Ready");
         QList<LogSource> logs = logsOfPod(pod);
         if (seen.isDown(machineOfPod(pod))) {
             all.lostMachines.append(machineOfPod(pod));
@@ -121,12 +121,12 @@ PodTally tally(const ObservedCastle &seen, const Workload &workload)
         }
         all.logs += logs;
     }
-    const ObjectCondition refusal = conditionIn(workload.object[u"status"], u"ReplicaFailure");
+    const ObjectCondition refusal = findCondition(workload.object[u"status"], u"ReplicaFailure");
     if (!all.trouble && refusal.isTrue()) {
         all.trouble = Trouble {u"pod"_s, refusal.reason, refusal.message};
         all.unreadySince = refusal.since;
     }
-    const ObjectCondition rollout = conditionIn(workload.object[u"status"], u"Progressing");
+    const ObjectCondition rollout = findCondition(workload.object[u"status"], u"Progressing");
     if (!all.trouble && rollout.isFalse()) {
         all.trouble = Trouble {u"pod"_s, rollout.reason, rollout.message};
     }
@@ -166,7 +166,7 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
     const HealthState state = pods.ready == 0 ? HealthState::Failed : HealthState::Degraded;
     // Without any pod, since its controller misses one.
     item.since = workload.pods.isEmpty() && !pods.trouble
-        ? conditionIn(workload.object[u"status"], u"Available").since
+        ? findCondition(workload.object[u"status"], u"Available").since
         : pods.unreadySince;
     const Diagnosis unknown {
         Text::tr("Its pods do not become ready."), Text::tr("Its events and its log say why.")};

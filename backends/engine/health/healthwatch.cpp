@@ -124,8 +124,8 @@ void takeObject(HealthWatch &watch, Watched kind, const QString &name, const QJs
     if (!object.isEmpty()) {
         seen.objects[kind].insert(name, object);
     }
-    const bool isReadyOther = conditionIn(before[u"status"], u"Ready").status
-        != conditionIn(object[u"status"], u"Ready").status;
+    const bool isReadyOther = findCondition(before[u"status"], u"Ready").status
+        != findCondition(object[u"status"], u"Ready").status;
     if (kind == Watched::KubernetesNodes && isReadyOther) {
         watch.ask(name);
     } else if (kind == Watched::Pods) {

@@ -133,11 +133,11 @@ Async<Prepared> prepareRestart(LookoutPointer lookout, QString name, std::stop_t
 {
     const ObservedCastle &seen = lookout->seen;
     CASTELLO_CO_TRY(cluster, observe(lookout->site, {}, stop));
-    const auto isReady
-        = [&seen](const QString &machine) { // whatever Talos says: its kubelet can end pods
-              return !seen.isDown(machine)
-                  && conditionIn(seen.kubernetesNode(machine).value(u"status"), u"Ready").isTrue();
-          };
+    const auto isReady =
+        [&seen](const QString &machine) { // whatever Talos says: its kubelet can end pods
+            return !seen.isDown(machine)
+                && findCondition(seen.kubernetesNode(machine).value(u"status"), u"Ready").isTrue();
+        };
     QStringList takers = isReady(name) ? seen.machines.keys() : QStringList();
     takers.removeIf([&](const QString &it) {
         return !isReady(it) || seen.kubernetesNode(it).value(u"spec")[u"unschedulable"].toBool();
