@@ -19,12 +19,14 @@ target_sources(castello_app PRIVATE
     cli/commands/lab.cpp
     cli/commands/operate.cpp
     cli/commands/plan.cpp
+    cli/commands/podaccess.cpp
     cli/commands/rehearse.cpp
     cli/commands/report.cpp
     cli/commands/secrets.cpp
     cli/commands/status.cpp
     cli/commands/validate.cpp
     cli/console.cpp
+    cli/inputreader.cpp
     cli/interrupt.cpp
     cli/opencastle.cpp
     cli/progress.cpp

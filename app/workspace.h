@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/run/monitor/castlemonitor.h"
 #include "app/run/runcontroller.h"
 #include "qml/workspace/documentsession.h"
 #include "qml/workspace/livestate.h"
@@ -16,6 +17,7 @@ struct Workspace
     Selection selection;
     LiveState live;
     RunController run {&session, &live};
+    CastleMonitor monitor {&run, &live, &selection};
 
     /// What is wrong in the text, and what stood in the way of the last plan.
     [[nodiscard]] QList<Diagnostic> problems() const

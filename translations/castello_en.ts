@@ -129,6 +129,129 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::AccessCommands</name>
+    <message>
+        <source>Show the &amp;log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Follows the log that tells most about what is selected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Co&amp;nsole</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows the screen of the machine or host in the provider&apos;s web interface</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Shell in a pod</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runs sh in a pod of the workload, in your terminal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open in the browser</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the application&apos;s address, or forwards a port to the workload</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lon&amp;ghorn&apos;s page…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forwards a port to Longhorn&apos;s web interface, and opens it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Traefik&apos;s dashboard…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forwards a port to Traefik&apos;s dashboard, and opens it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop &amp;forwarding</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Closes every port that is forwarded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select an application, or a workload in Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a machine or an application, or a service or workload in Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A terminal needs the castle&apos;s file: save it first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch on “Dashboard” in the inspector of the ingress, and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No port is forwarded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab runs no pods of Helm charts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has no %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shell in a pod</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No terminal was found; TERMINAL in the environment may name one. Run this in yours:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forward a port to %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Until you stop it or close the castle, every user and program of this computer reaches it, also where it has no login. Nobody on the network does.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forwarding a port to %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 leads to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sto&amp;p forwarding</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::AddressRange</name>
     <message>
         <source>“%1” is not a range; write the first and the last address, for example 192.168.1.155-192.168.1.179</source>
@@ -303,6 +426,40 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>Lay out automatically</source>
         <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::CastleMonitor</name>
+    <message>
+        <source>Looking into the castle…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not watched while a run is on.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::ChannelSocket</name>
+    <message>
+        <source>The stream from %1 was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not answer with a WebSocket; is a proxy in between?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection to %1 ended before its command did.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” could not be run in %2; small images have no shell and no tools.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Port %1 of %2 does not answer.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -929,6 +1086,56 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::EnvironmentKeyStore</name>
     <message>
         <source>set the environment variable %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::EventsModel</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::EventsPanel</name>
+    <message>
+        <source>What its provider, Talos, Kubernetes, Flux and Longhorn did is listed here for a week.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Filter the events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only warnings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The whole event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No such event is known of the last week.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1564,6 +1771,69 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::Git</name>
     <message>
         <source>%1 holds secrets and must be encrypted before it goes into Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::HealthModel</name>
+    <message>
+        <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For</source>
+        <comment>how long</comment>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::HealthPanel</name>
+    <message>
+        <source>Hosts, machines, services, volumes and applications are listed here, with what is wrong and what to do.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Filter the health list</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cause, consequence and remedy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing matches the filter.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a row to read about it and to act on it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Since: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First seen so: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show on the canvas</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2582,6 +2852,29 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::LivingPanel</name>
+    <message>
+        <source>Shows only what concerns the item that is selected on the canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello cannot look into the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::LoginBox</name>
     <message>
         <source>2  Sign in</source>
@@ -2649,6 +2942,80 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Run these as root in a shell of a host (in the web interface: the host, Shell). The token&apos;s secret is printed once, as “value”. The rights are no more than a deploy needs; run them again after changing what is chosen below.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::LogsPanel</name>
+    <message>
+        <source>The logs of kernels, Talos services and pods are shown here as they are written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The container&apos;s run before its last crash</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show only lines with this text</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Whose log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (kernel)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the log…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log broke off, and is asked for again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log ends here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What is selected has no log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused; %n new line(s) wait.</source>
+        <translation>
+            <numerusform>Paused; %n new line waits.</numerusform>
+            <numerusform>Paused; %n new lines wait.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save the log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2897,6 +3264,106 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::OpenSite</name>
     <message>
         <source>the lab does not play %1, so this castle cannot be rehearsed</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::OperationCommands</name>
+    <message>
+        <source>&amp;Restart…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drains and restarts the machine, or begins a rollout of the workload</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Cordon…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps new pods off the machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Drain…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cordons the machine and evicts its pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Uncordon…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lets pods be scheduled on the machine again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sc&amp;ale…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the replicas of a Deployment or StatefulSet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is still going on. Close all the same?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machine may stay cordoned or switched off until you do it again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait for the operation that is going on, or stop it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a machine or an application, or a workload in Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a machine first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select an application, or a Deployment or StatefulSet in Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Scale</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replicas of %1:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, in the lab?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, in %2?</source>
+        <comment>operation, castle</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Looking at what would happen…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4689,6 +5156,17 @@ After: %2</source>
     <message>
         <source>resetting…</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <translation>
+            <numerusform>%n needs attention</numerusform>
+            <numerusform>%n need attention</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11651,6 +12129,42 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>only a container has a previous run; a machine forgets its logs when it restarts</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>No container of %1 runs; its health says why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 declares no port; name the one that it listens on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1 of this computer cannot be used; name another one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>run sh, or COMMAND, in a workload or pod; its exit code is ours</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>forward a port of this computer to a workload or pod</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no port; write 8080, or 9000:8080 to choose the local one too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In %1; what you change here is gone with the pod.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>127.0.0.1:%1 leads to port %2 of %3, for every user of this computer, until Ctrl+C.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>C&amp;luster</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -11710,6 +12224,108 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The look at %1 was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::UsageChart</name>
+    <message>
+        <source>Usage over time; the arrow keys choose the moment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>times</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Values of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::UsageModel</name>
+    <message>
+        <source>Name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not measured</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::UsagePanel</name>
+    <message>
+        <source>What machines, pods and claims use is shown here, a day back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Claims</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By CPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing of this kind was measured.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What is listed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Order</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11884,6 +12500,22 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Workbench</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Usage</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -131,6 +131,129 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
+    <name>castello::AccessCommands</name>
+    <message>
+        <source>Show the &amp;log</source>
+        <translation>Mostra il &amp;log</translation>
+    </message>
+    <message>
+        <source>Follows the log that tells most about what is selected</source>
+        <translation>Segue il log che dice di più su ciò che è selezionato</translation>
+    </message>
+    <message>
+        <source>Co&amp;nsole</source>
+        <translation>Co&amp;nsole</translation>
+    </message>
+    <message>
+        <source>Shows the screen of the machine or host in the provider&apos;s web interface</source>
+        <translation>Mostra lo schermo della macchina o dell’host nell’interfaccia web del provider</translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation>Console</translation>
+    </message>
+    <message>
+        <source>&amp;Shell in a pod</source>
+        <translation>&amp;Shell in un pod</translation>
+    </message>
+    <message>
+        <source>Runs sh in a pod of the workload, in your terminal</source>
+        <translation>Esegue sh in un pod del workload, nel tuo terminale</translation>
+    </message>
+    <message>
+        <source>&amp;Open in the browser</source>
+        <translation>Apri nel &amp;browser</translation>
+    </message>
+    <message>
+        <source>Opens the application&apos;s address, or forwards a port to the workload</source>
+        <translation>Apre l’indirizzo dell’applicazione, o inoltra una porta al workload</translation>
+    </message>
+    <message>
+        <source>Lon&amp;ghorn&apos;s page…</source>
+        <translation>Pagina di Lon&amp;ghorn…</translation>
+    </message>
+    <message>
+        <source>Forwards a port to Longhorn&apos;s web interface, and opens it</source>
+        <translation>Inoltra una porta all’interfaccia web di Longhorn e la apre</translation>
+    </message>
+    <message>
+        <source>&amp;Traefik&apos;s dashboard…</source>
+        <translation>Dashboard di &amp;Traefik…</translation>
+    </message>
+    <message>
+        <source>Forwards a port to Traefik&apos;s dashboard, and opens it</source>
+        <translation>Inoltra una porta alla dashboard di Traefik e la apre</translation>
+    </message>
+    <message>
+        <source>Stop &amp;forwarding</source>
+        <translation>&amp;Ferma il port-forward</translation>
+    </message>
+    <message>
+        <source>Closes every port that is forwarded</source>
+        <translation>Chiude tutte le porte inoltrate</translation>
+    </message>
+    <message>
+        <source>Select an application, or a workload in Health</source>
+        <translation>Seleziona un’applicazione, o un workload in Salute</translation>
+    </message>
+    <message>
+        <source>Select a machine or an application, or a service or workload in Health</source>
+        <translation>Seleziona una macchina o un’applicazione, oppure un servizio o un workload in Salute</translation>
+    </message>
+    <message>
+        <source>A terminal needs the castle&apos;s file: save it first</source>
+        <translation>Al terminale serve il file del castello: prima salvalo</translation>
+    </message>
+    <message>
+        <source>Switch on “Dashboard” in the inspector of the ingress, and deploy</source>
+        <translation>Attiva “Dashboard” nell’ispettore dell’ingress ed esegui il deploy</translation>
+    </message>
+    <message>
+        <source>No port is forwarded</source>
+        <translation>Nessuna porta è inoltrata</translation>
+    </message>
+    <message>
+        <source>The lab runs no pods of Helm charts</source>
+        <translation>Nel laboratorio non girano i pod dei chart Helm</translation>
+    </message>
+    <message>
+        <source>The cluster has no %1</source>
+        <translation>Nel cluster non c’è %1</translation>
+    </message>
+    <message>
+        <source>Shell in a pod</source>
+        <translation>Shell in un pod</translation>
+    </message>
+    <message>
+        <source>No terminal was found; TERMINAL in the environment may name one. Run this in yours:</source>
+        <translation>Non è stato trovato un terminale; puoi indicarne uno con la variabile TERMINAL. Esegui questo nel tuo:</translation>
+    </message>
+    <message>
+        <source>Forward a port to %1?</source>
+        <translation>Inoltrare una porta a %1?</translation>
+    </message>
+    <message>
+        <source>Until you stop it or close the castle, every user and program of this computer reaches it, also where it has no login. Nobody on the network does.</source>
+        <translation>Finché non lo fermi o non chiudi il castello, ogni utente e programma di questo computer lo raggiunge, anche se non ha un login. Dalla rete nessuno.</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>&amp;Inoltra</translation>
+    </message>
+    <message>
+        <source>Forwarding a port to %1…</source>
+        <translation>Inoltro di una porta a %1…</translation>
+    </message>
+    <message>
+        <source>%1 leads to %2.</source>
+        <translation>%1 porta a %2.</translation>
+    </message>
+    <message>
+        <source>Sto&amp;p forwarding</source>
+        <translation>Ferma il &amp;port-forward</translation>
+    </message>
+</context>
+<context>
     <name>castello::AddressRange</name>
     <message>
         <source>“%1” is not a range; write the first and the last address, for example 192.168.1.155-192.168.1.179</source>
@@ -306,6 +429,40 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Lay out automatically</source>
         <comment>undo</comment>
         <translation>Disponi automaticamente</translation>
+    </message>
+</context>
+<context>
+    <name>castello::CastleMonitor</name>
+    <message>
+        <source>Looking into the castle…</source>
+        <translation>Esame del castello in corso…</translation>
+    </message>
+    <message>
+        <source>Not watched while a run is on.</source>
+        <translation>Non osservato durante un’esecuzione.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::ChannelSocket</name>
+    <message>
+        <source>The stream from %1 was cancelled.</source>
+        <translation>Il flusso da %1 è stato annullato.</translation>
+    </message>
+    <message>
+        <source>%1 did not answer with a WebSocket; is a proxy in between?</source>
+        <translation>%1 non ha risposto con un WebSocket; c’è un proxy in mezzo?</translation>
+    </message>
+    <message>
+        <source>The connection to %1 ended before its command did.</source>
+        <translation>La connessione a %1 è terminata prima del suo comando.</translation>
+    </message>
+    <message>
+        <source>“%1” could not be run in %2; small images have no shell and no tools.</source>
+        <translation>Impossibile eseguire “%1” in %2; le immagini minime non hanno né shell né strumenti.</translation>
+    </message>
+    <message>
+        <source>Port %1 of %2 does not answer.</source>
+        <translation>La porta %1 di %2 non risponde.</translation>
     </message>
 </context>
 <context>
@@ -932,6 +1089,56 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>set the environment variable %1</source>
         <translation>impostare la variabile d&apos;ambiente %1</translation>
+    </message>
+</context>
+<context>
+    <name>castello::EventsModel</name>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Avviso: %1</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Ora</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Oggetto</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Messaggio</translation>
+    </message>
+</context>
+<context>
+    <name>castello::EventsPanel</name>
+    <message>
+        <source>What its provider, Talos, Kubernetes, Flux and Longhorn did is listed here for a week.</source>
+        <translation>Qui resta per una settimana ciò che hanno fatto il provider, Talos, Kubernetes, Flux e Longhorn.</translation>
+    </message>
+    <message>
+        <source>Filter the events</source>
+        <translation>Filtra gli eventi</translation>
+    </message>
+    <message>
+        <source>Only warnings</source>
+        <translation>Solo avvisi</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Eventi</translation>
+    </message>
+    <message>
+        <source>The whole event</source>
+        <translation>L’evento per intero</translation>
+    </message>
+    <message>
+        <source>No such event is known of the last week.</source>
+        <translation>Nell&apos;ultima settimana non risulta alcun evento del genere.</translation>
     </message>
 </context>
 <context>
@@ -1569,6 +1776,69 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>%1 holds secrets and must be encrypted before it goes into Git</source>
         <translation>%1 contiene segreti e va cifrato prima di andare in Git</translation>
+    </message>
+</context>
+<context>
+    <name>castello::HealthModel</name>
+    <message>
+        <source>Name</source>
+        <translation>Nome</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Tipo</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Stato</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <comment>how long</comment>
+        <translation>Da</translation>
+    </message>
+</context>
+<context>
+    <name>castello::HealthPanel</name>
+    <message>
+        <source>Hosts, machines, services, volumes and applications are listed here, with what is wrong and what to do.</source>
+        <translation>Qui sono elencati host, macchine, servizi, volumi e applicazioni, con ciò che non va e che cosa fare.</translation>
+    </message>
+    <message>
+        <source>Filter the health list</source>
+        <translation>Filtra l’elenco della salute</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Azioni</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Salute</translation>
+    </message>
+    <message>
+        <source>Cause, consequence and remedy</source>
+        <translation>Causa, conseguenza e rimedio</translation>
+    </message>
+    <message>
+        <source>Nothing matches the filter.</source>
+        <translation>Niente corrisponde al filtro.</translation>
+    </message>
+    <message>
+        <source>Choose a row to read about it and to act on it.</source>
+        <translation>Scegli una riga per leggerne i dettagli e intervenire.</translation>
+    </message>
+    <message>
+        <source>Since: %1</source>
+        <translation>Dal: %1</translation>
+    </message>
+    <message>
+        <source>First seen so: %1</source>
+        <translation>Visto così dal: %1</translation>
+    </message>
+    <message>
+        <source>Show on the canvas</source>
+        <translation>Mostra nel disegno</translation>
     </message>
 </context>
 <context>
@@ -2586,6 +2856,29 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
+    <name>castello::LivingPanel</name>
+    <message>
+        <source>Shows only what concerns the item that is selected on the canvas</source>
+        <translation>Mostra solo ciò che riguarda l’elemento selezionato nel disegno</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Solo %1</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filtra</translation>
+    </message>
+    <message>
+        <source>Castello cannot look into the castle</source>
+        <translation>Castello non riesce a guardare nel castello</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Riprova</translation>
+    </message>
+</context>
+<context>
     <name>castello::LoginBox</name>
     <message>
         <source>2  Sign in</source>
@@ -2654,6 +2947,80 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Run these as root in a shell of a host (in the web interface: the host, Shell). The token&apos;s secret is printed once, as “value”. The rights are no more than a deploy needs; run them again after changing what is chosen below.</source>
         <translation>Da eseguire come root in una shell di un host (nell&apos;interfaccia web: l&apos;host, Shell). Il segreto del token viene stampato una sola volta, come “value”. I diritti sono solo quelli che servono a un deploy; eseguirli di nuovo dopo aver cambiato le scelte qui sotto.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::LogsPanel</name>
+    <message>
+        <source>The logs of kernels, Talos services and pods are shown here as they are written.</source>
+        <translation>Qui scorrono in diretta i log di kernel, servizi Talos e pod.</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>Precedente</translation>
+    </message>
+    <message>
+        <source>The container&apos;s run before its last crash</source>
+        <translation>L’esecuzione del container prima del suo ultimo crash</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Salva…</translation>
+    </message>
+    <message>
+        <source>Show only lines with this text</source>
+        <translation>Mostra solo le righe con questo testo</translation>
+    </message>
+    <message>
+        <source>Whose log</source>
+        <translation>Origine del log</translation>
+    </message>
+    <message>
+        <source>%1 (kernel)</source>
+        <translation>%1 (kernel)</translation>
+    </message>
+    <message>
+        <source>Waiting for the log…</source>
+        <translation>In attesa del log…</translation>
+    </message>
+    <message>
+        <source>The log broke off, and is asked for again: %1</source>
+        <translation>Il log si è interrotto, e viene richiesto di nuovo: %1</translation>
+    </message>
+    <message>
+        <source>The log ends here.</source>
+        <translation>Il log finisce qui.</translation>
+    </message>
+    <message>
+        <source>What is selected has no log.</source>
+        <translation>Ciò che è selezionato non ha un log.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused; %n new line(s) wait.</source>
+        <translation>
+            <numerusform>In pausa; %n nuova riga in attesa.</numerusform>
+            <numerusform>In pausa; %n nuove righe in attesa.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>Segui</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pausa</translation>
+    </message>
+    <message>
+        <source>Save the log</source>
+        <translation>Salva il log</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>%1 non si può scrivere: %2</translation>
     </message>
 </context>
 <context>
@@ -2902,6 +3269,106 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>the lab does not play %1, so this castle cannot be rehearsed</source>
         <translation>il laboratorio non simula %1, quindi questo castello non si può provare</translation>
+    </message>
+</context>
+<context>
+    <name>castello::OperationCommands</name>
+    <message>
+        <source>&amp;Restart…</source>
+        <translation>&amp;Riavvia…</translation>
+    </message>
+    <message>
+        <source>Drains and restarts the machine, or begins a rollout of the workload</source>
+        <translation>Fa il drain della macchina e la riavvia, o avvia un rollout del workload</translation>
+    </message>
+    <message>
+        <source>&amp;Cordon…</source>
+        <translation>&amp;Cordon…</translation>
+    </message>
+    <message>
+        <source>Keeps new pods off the machine</source>
+        <translation>Tiene i nuovi pod lontani dalla macchina</translation>
+    </message>
+    <message>
+        <source>&amp;Drain…</source>
+        <translation>&amp;Drain…</translation>
+    </message>
+    <message>
+        <source>Cordons the machine and evicts its pods</source>
+        <translation>Mette la macchina in cordon e ne sposta i pod</translation>
+    </message>
+    <message>
+        <source>&amp;Uncordon…</source>
+        <translation>&amp;Uncordon…</translation>
+    </message>
+    <message>
+        <source>Lets pods be scheduled on the machine again</source>
+        <translation>Consente di nuovo di schedulare pod sulla macchina</translation>
+    </message>
+    <message>
+        <source>Sc&amp;ale…</source>
+        <translation>Sc&amp;ala…</translation>
+    </message>
+    <message>
+        <source>Sets the replicas of a Deployment or StatefulSet</source>
+        <translation>Imposta le repliche di un Deployment o di uno StatefulSet</translation>
+    </message>
+    <message>
+        <source>“%1” is still going on. Close all the same?</source>
+        <translation>“%1” è ancora in corso. Chiudere lo stesso?</translation>
+    </message>
+    <message>
+        <source>The machine may stay cordoned or switched off until you do it again.</source>
+        <translation>La macchina può restare in cordon o spenta finché non ripeti l’operazione.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop and close</source>
+        <translation>&amp;Interrompi e chiudi</translation>
+    </message>
+    <message>
+        <source>Wait for the operation that is going on, or stop it</source>
+        <translation>Attendi l’operazione in corso, o interrompila</translation>
+    </message>
+    <message>
+        <source>Select a machine or an application, or a workload in Health</source>
+        <translation>Seleziona una macchina o un’applicazione, oppure un workload in Salute</translation>
+    </message>
+    <message>
+        <source>Select a machine first</source>
+        <translation>Prima seleziona una macchina</translation>
+    </message>
+    <message>
+        <source>Select an application, or a Deployment or StatefulSet in Health</source>
+        <translation>Seleziona un’applicazione, oppure un Deployment o uno StatefulSet in Salute</translation>
+    </message>
+    <message>
+        <source>Scale</source>
+        <translation>Scala</translation>
+    </message>
+    <message>
+        <source>&amp;Replicas of %1:</source>
+        <translation>&amp;Repliche di %1:</translation>
+    </message>
+    <message>
+        <source>%1, in the lab?</source>
+        <translation>%1, nel laboratorio?</translation>
+    </message>
+    <message>
+        <source>%1, in %2?</source>
+        <comment>operation, castle</comment>
+        <translation>%1, in %2?</translation>
+    </message>
+    <message>
+        <source>Looking at what would happen…</source>
+        <translation>Verifica di ciò che accadrebbe…</translation>
+    </message>
+    <message>
+        <source>Done: %1</source>
+        <translation>Fatto: %1</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>In&amp;terrompi</translation>
     </message>
 </context>
 <context>
@@ -4696,6 +5163,17 @@ Dopo: %2</translation>
     <message>
         <source>resetting…</source>
         <translation>azzeramento…</translation>
+    </message>
+    <message>
+        <source>Health is unknown</source>
+        <translation>Salute sconosciuta</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <translation>
+            <numerusform>%n richiede attenzione</numerusform>
+            <numerusform>%n richiedono attenzione</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11668,6 +12146,42 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>only a container has a previous run; a machine forgets its logs when it restarts</source>
         <translation>solo un container ha un&apos;esecuzione precedente; una macchina dimentica i suoi log quando si riavvia</translation>
     </message>
+    <message>
+        <source>No container of %1 runs; its health says why</source>
+        <translation>Nessun container di %1 è in esecuzione; la sua salute dice perché</translation>
+    </message>
+    <message>
+        <source>%1 declares no port; name the one that it listens on</source>
+        <translation>%1 non dichiara alcuna porta; indica quella su cui ascolta</translation>
+    </message>
+    <message>
+        <source>port %1 of this computer cannot be used; name another one</source>
+        <translation>la porta %1 di questo computer non si può usare; indicane un’altra</translation>
+    </message>
+    <message>
+        <source>run sh, or COMMAND, in a workload or pod; its exit code is ours</source>
+        <translation>esegue sh, o COMMAND, in un workload o in un pod; il suo codice di uscita è il nostro</translation>
+    </message>
+    <message>
+        <source>forward a port of this computer to a workload or pod</source>
+        <translation>inoltra una porta di questo computer a un workload o a un pod</translation>
+    </message>
+    <message>
+        <source>“%1” is no port; write 8080, or 9000:8080 to choose the local one too</source>
+        <translation>“%1” non è una porta; scrivi 8080, o 9000:8080 per scegliere anche quella locale</translation>
+    </message>
+    <message>
+        <source>In %1; what you change here is gone with the pod.</source>
+        <translation>In %1; ciò che cambi qui sparisce con il pod.</translation>
+    </message>
+    <message>
+        <source>127.0.0.1:%1 leads to port %2 of %3, for every user of this computer, until Ctrl+C.</source>
+        <translation>127.0.0.1:%1 conduce alla porta %2 di %3, per ogni utente di questo computer, fino a Ctrl+C.</translation>
+    </message>
+    <message>
+        <source>C&amp;luster</source>
+        <translation>C&amp;luster</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -11728,6 +12242,108 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>The look at %1 was cancelled.</source>
         <translation>Il controllo di %1 è stato annullato.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::UsageChart</name>
+    <message>
+        <source>Usage over time; the arrow keys choose the moment</source>
+        <translation>Utilizzo nel tempo; le frecce scelgono il momento</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>times</comment>
+        <translation>da %1 a %2</translation>
+    </message>
+    <message>
+        <source>Values of %1</source>
+        <translation>Valori di %1</translation>
+    </message>
+</context>
+<context>
+    <name>castello::UsageModel</name>
+    <message>
+        <source>Name</source>
+        <translation>Nome</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Disco</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Rete</translation>
+    </message>
+    <message>
+        <source>not measured</source>
+        <translation>non misurato</translation>
+    </message>
+</context>
+<context>
+    <name>castello::UsagePanel</name>
+    <message>
+        <source>What machines, pods and claims use is shown here, a day back.</source>
+        <translation>Qui si vede ciò che usano macchine, pod e claim, fino a un giorno fa.</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Filtra per nome</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Utilizzo</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Macchine</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Pod</translation>
+    </message>
+    <message>
+        <source>Claims</source>
+        <translation>Claim</translation>
+    </message>
+    <message>
+        <source>By name</source>
+        <translation>Per nome</translation>
+    </message>
+    <message>
+        <source>By CPU</source>
+        <translation>Per CPU</translation>
+    </message>
+    <message>
+        <source>By memory</source>
+        <translation>Per memoria</translation>
+    </message>
+    <message>
+        <source>By disk</source>
+        <translation>Per disco</translation>
+    </message>
+    <message>
+        <source>By network</source>
+        <translation>Per rete</translation>
+    </message>
+    <message>
+        <source>Nothing of this kind was measured.</source>
+        <translation>Non è stato misurato nulla di questo tipo.</translation>
+    </message>
+    <message>
+        <source>What is listed</source>
+        <translation>Che cosa è elencato</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation>Ordine</translation>
     </message>
 </context>
 <context>
@@ -11902,6 +12518,22 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Workbench</source>
         <translation>Area di lavoro</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Salute</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Eventi</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Utilizzo</translation>
     </message>
 </context>
 <context>

@@ -40,6 +40,8 @@ const QHash<QString, Command> &commands()
         {u"drain"_s, operate},
         {u"uncordon"_s, operate},
         {u"scale"_s, operate},
+        {u"shell"_s, shell},
+        {u"forward"_s, forward},
         {u"kubeconfig"_s, kubeconfig},
         {u"snapshot"_s, snapshot},
         {u"recover"_s, recover},
@@ -116,11 +118,13 @@ int runApplication(int argc, char **argv)
     prepareApplication(application);
 
     const QStringList words = QCoreApplication::arguments().sliced(1);
-    if (const auto help = helpFor(words)) {
+    const QStringList ownWords
+        = words.mid(0, words.indexOf("--"_L1)); // the rest may be a pod's command
+    if (const auto help = helpFor(ownWords)) {
         Console(false).print(help->endsWith(u'\n') ? help->chopped(1) : *help);
         return 0;
     }
-    if (words.contains("--version"_L1)) {
+    if (ownWords.contains("--version"_L1)) {
         Console(false).print(QStringLiteral(CASTELLO_VERSION));
         return 0;
     }

@@ -26,6 +26,8 @@ namespace castello::cli {
 [[nodiscard]] Async<int> logs(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> top(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> operate(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> shell(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> forward(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> kubeconfig(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> snapshot(

@@ -6,8 +6,11 @@
 #include <optional>
 
 #ifdef Q_OS_WIN
+#include <fcntl.h>
+#include <io.h>
 #include <windows.h>
 #else
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 #endif
@@ -65,6 +68,34 @@ bool isInteractive()
         && GetConsoleMode(GetStdHandle(STD_ERROR_HANDLE), &mode);
 }
 
+QSize terminalSize()
+{
+    CONSOLE_SCREEN_BUFFER_INFO screen {};
+    if (!GetConsoleScreenBufferInfo(GetStdHandle(STD_OUTPUT_HANDLE), &screen)) {
+        return {};
+    }
+    const SMALL_RECT &shown = screen.srWindow;
+    return {shown.Right - shown.Left + 1, shown.Bottom - shown.Top + 1};
+}
+
+RawTerminal::RawTerminal(bool takesKeys)
+{
+    _setmode(_fileno(stdin), _O_BINARY);
+    _setmode(_fileno(stdout), _O_BINARY);
+    const HANDLE input = GetStdHandle(STD_INPUT_HANDLE);
+    const HANDLE output = GetStdHandle(STD_OUTPUT_HANDLE);
+    DWORD inputMode = 0;
+    DWORD outputMode = 0;
+    if (takesKeys && GetConsoleMode(input, &inputMode) && GetConsoleMode(output, &outputMode)) {
+        SetConsoleMode(input, ENABLE_VIRTUAL_TERMINAL_INPUT);
+        SetConsoleMode(output, outputMode | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
+        m_restore = [=] {
+            SetConsoleMode(input, inputMode);
+            SetConsoleMode(output, outputMode);
+        };
+    }
+}
+
 Utf8Terminal::Utf8Terminal()
     : m_inputCodePage(GetConsoleCP())
     , m_outputCodePage(GetConsoleOutputCP())
@@ -84,6 +115,23 @@ Utf8Terminal::~Utf8Terminal()
 bool isInteractive()
 {
     return isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
+}
+
+QSize terminalSize()
+{
+    winsize size {};
+    return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? QSize(size.ws_col, size.ws_row) : QSize();
+}
+
+RawTerminal::RawTerminal(bool takesKeys)
+{
+    termios before {};
+    if (takesKeys && tcgetattr(STDIN_FILENO, &before) == 0) {
+        termios raw = before;
+        cfmakeraw(&raw);
+        tcsetattr(STDIN_FILENO, TCSANOW, &raw);
+        m_restore = [before] { tcsetattr(STDIN_FILENO, TCSANOW, &before); };
+    }
 }
 
 Utf8Terminal::Utf8Terminal() = default;

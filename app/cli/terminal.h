@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QSize>
 #include <QtGlobal>
+
+#include <functional>
 
 /// What differs between a Unix terminal and the console of Windows.
 
@@ -10,6 +13,22 @@ namespace castello::cli {
 
 /// Whether a person can be asked: standard input and standard error are a terminal.
 [[nodiscard]] bool isInteractive();
+
+/// In characters; not valid where standard output is no terminal.
+[[nodiscard]] QSize terminalSize();
+
+/// While it lives, bytes go in and out as they are; with `takesKeys` the terminal passes on every
+/// key, Ctrl+C too, and shows none by itself.
+class RawTerminal
+{
+public:
+    explicit RawTerminal(bool takesKeys);
+    ~RawTerminal() { m_restore(); }
+    Q_DISABLE_COPY_MOVE(RawTerminal)
+
+private:
+    std::function<void()> m_restore = [] { };
+};
 
 /// While it lives, the terminal does not show what is typed.
 class HiddenInput

@@ -3,6 +3,7 @@
 add_subdirectory(canvas)
 add_subdirectory(history)
 add_subdirectory(inspector)
+add_subdirectory(living)
 add_subdirectory(outline)
 add_subdirectory(palette)
 add_subdirectory(plan)

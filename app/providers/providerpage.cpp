@@ -3,13 +3,11 @@
 #include "app/providers/providerpage.h"
 
 #include "app/providers/providerui.h"
+#include "app/widgets/browser.h"
 #include "model/base/text.h"
 #include "model/castle/machine.h"
 #include "model/edit/itempath.h"
 #include "model/providers/providerkind.h"
-
-#include <QDesktopServices>
-#include <QMessageBox>
 
 #include <algorithm>
 
@@ -26,10 +24,11 @@ std::optional<ProviderUi> uiAt(const Castle &castle, const HostRef &host)
     return found == all.cend() ? std::nullopt : std::optional(*found);
 }
 
-Result<QUrl> pageOf(const Castle &castle, const VmRef &place)
+Result<QUrl> pageOf(const Castle &castle, const VmRef &place, ProviderPage which)
 {
     if (const auto ui = uiAt(castle, place.host)) {
-        return ui->page(castle.providers.value(place.host.provider), place);
+        return (which == ProviderPage::Console ? ui->console : ui->page)(
+            castle.providers.value(place.host.provider), place);
     }
     return failure(
         ErrorCode::NotFound, Text::tr("Castello knows no web interface of this provider"));
@@ -48,7 +47,7 @@ HostRef hostOfItem(const Castle &castle, const QString &path)
 
 } // namespace
 
-Result<QUrl> providerPage(const Workspace &workspace, const QString &path)
+Result<QUrl> providerPage(const Workspace &workspace, const QString &path, ProviderPage which)
 {
     const auto kind = itemKindAt(path);
     if (kind != ItemKind::Machine && kind != ItemKind::Host) {
@@ -61,7 +60,7 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path)
     }
     const Castle &castle = workspace.session.castle();
     if (kind == ItemKind::Host) {
-        return pageOf(castle, {*hostAt(path), {}});
+        return pageOf(castle, {*hostAt(path), {}}, which);
     }
     const QList<Machine> machines = machinesOf(castle);
     const auto machine = std::ranges::find_if(
@@ -71,7 +70,7 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path)
         return failure(
             ErrorCode::NotFound, Text::tr("This machine has no VM yet; a deploy makes it"));
     }
-    return pageOf(castle, vm->ref());
+    return pageOf(castle, vm->ref(), which);
 }
 
 QString providerPageText(const Workspace &workspace, const QString &path)
@@ -83,19 +82,9 @@ QString providerPageText(const Workspace &workspace, const QString &path)
 
 void openProviderPage(const Workspace &workspace, const QString &path, QWidget *parent)
 {
-    const auto page = providerPage(workspace, path);
-    if (!page || QDesktopServices::openUrl(*page)) {
-        return;
+    if (const auto page = providerPage(workspace, path)) {
+        openInBrowser(*page, providerPageText(workspace, path).remove(u'&'), parent);
     }
-    auto *message = new QMessageBox(QMessageBox::Information,
-        providerPageText(workspace, path).remove(u'&'),
-        Text::tr("No browser could be opened here. The address is:"),
-        QMessageBox::Close,
-        parent);
-    message->setAttribute(Qt::WA_DeleteOnClose);
-    message->setInformativeText(page->toString(QUrl::FullyEncoded));
-    message->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    message->open();
 }
 
 } // namespace castello

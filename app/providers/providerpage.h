@@ -10,10 +10,13 @@ class QWidget;
 
 namespace castello {
 
+enum class ProviderPage { Summary, Console };
+
 /// Where a provider's own web interface shows a machine's VM or a host. Errors: InvalidInput (no
 /// such item), NotFound (there is none, or not yet); the message says why, as a reason for a
 /// command.
-[[nodiscard]] Result<QUrl> providerPage(const Workspace &workspace, const QString &path);
+[[nodiscard]] Result<QUrl> providerPage(
+    const Workspace &workspace, const QString &path, ProviderPage which = ProviderPage::Summary);
 
 /// What the command that opens it is called.
 [[nodiscard]] QString providerPageText(const Workspace &workspace, const QString &path);

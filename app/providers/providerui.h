@@ -26,6 +26,7 @@ struct ProviderUi
     QString openText; ///< of the command that opens `page`
     /// Where its own web interface shows a VM, or without an id a host.
     QUrl (*page)(const ProviderSettings &, const VmRef &);
+    QUrl (*console)(const ProviderSettings &, const VmRef &); ///< the same of their screens
 
     /// Of its entry in the Castle menu.
     [[nodiscard]] QString connectCommand() const;

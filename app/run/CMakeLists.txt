@@ -7,9 +7,13 @@ target_sources(castello_window PRIVATE
     enginejobs.cpp
     enginethread.cpp
     eventbatch.cpp
+    monitor/castlemonitor.cpp
+    monitor/eventsmodel.cpp
+    monitor/healthmodel.cpp
     passphraseprompt.cpp
     quietlook.cpp
     runcontroller.cpp
     runjobs.cpp
     runreport.cpp
+    sidejob.cpp
 )

@@ -48,17 +48,6 @@ Async<bool> isThere(Place place, std::stop_token stop)
     co_return true;
 }
 
-/// For what would else start a lab that knows nothing. Errors: NotFound.
-Async<void> requireLab(JobSite job, std::stop_token stop)
-{
-    CASTELLO_CO_TRY(there, isThere(job.place, std::move(stop)));
-    if (!there) {
-        co_return failure(ErrorCode::NotFound,
-            Text::tr("the lab does not run, and its secrets are gone with it: deploy to it first"));
-    }
-    co_return {};
-}
-
 /// Stops a rehearsal whose lab has ended, which would otherwise wait for every deadline. True = it
 /// did; false = the watch was called off before.
 Async<bool> watchLab(JobSite job, std::stop_source run, std::stop_token calledOff)
@@ -107,12 +96,6 @@ WorldView viewOf(const Cluster &cluster)
         site.speed};
 }
 
-bool isFresh(const WorldView &view)
-{
-    const auto age = QDateTime::currentDateTimeUtc() - view.readAt;
-    return age >= std::chrono::seconds(0) && age < kReadAnew; // clocks are set back, too
-}
-
 struct WatchedRun
 {
     RunOutcome outcome;
@@ -147,6 +130,22 @@ Async<WatchedRun> carryOutWatched(JobSite job,
 }
 
 } // namespace
+
+bool isFresh(const WorldView &view)
+{
+    const auto age = QDateTime::currentDateTimeUtc() - view.readAt;
+    return age >= std::chrono::seconds(0) && age < kReadAnew; // clocks are set back, too
+}
+
+Async<SitePointer> openLivingSite(JobSite job, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(there, isThere(job.place, stop));
+    if (!there) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("the lab does not run, and its secrets are gone with it: deploy to it first"));
+    }
+    co_return co_await openJobSite(job, Pace::AsItIs, stop);
+}
 
 Async<std::optional<WorldView>> lookAround(
     JobSite job, std::optional<WorldView> before, std::stop_token stop)
@@ -231,16 +230,14 @@ Async<RunResult> runJob(JobSite job,
 
 Async<QList<GeneratedFile>> revealJob(JobSite job, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(requireLab(job, stop));
-    CASTELLO_CO_TRY(site, openJobSite(job, Pace::AsItIs, stop));
+    CASTELLO_CO_TRY(site, openLivingSite(job, stop));
     CASTELLO_CO_TRY(files, revealFiles(site, stop));
     co_return files;
 }
 
 Async<QByteArray> kubeconfigJob(JobSite job, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(requireLab(job, stop));
-    CASTELLO_CO_TRY(site, openJobSite(job, Pace::AsItIs, stop));
+    CASTELLO_CO_TRY(site, openLivingSite(job, stop));
     CASTELLO_CO_TRY(file, administratorKubeconfig(site, stop));
     co_return file.content;
 }
@@ -248,8 +245,7 @@ Async<QByteArray> kubeconfigJob(JobSite job, std::stop_token stop)
 Async<QList<ObservedKustomization>> fluxJob(
     JobSite job, FluxOrder order, QString part, std::stop_token stop)
 {
-    CASTELLO_CO_CHECK(requireLab(job, stop));
-    CASTELLO_CO_TRY(site, openJobSite(job, Pace::AsItIs, stop));
+    CASTELLO_CO_TRY(site, openLivingSite(job, stop));
     CASTELLO_CO_TRY(cluster, locate(site, stop));
     CASTELLO_CO_TRY(parts, orderFlux(cluster, order, part, [](const QString &) { }, stop));
     co_return parts;

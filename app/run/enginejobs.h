@@ -59,6 +59,12 @@ struct RunResult
     std::optional<PlanResult> now; ///< the world when it ended, and what would be to do
 };
 
+/// Never starts the lab. Errors: NotFound (it does not run), and as openRealSite.
+[[nodiscard]] Async<SitePointer> openLivingSite(JobSite job, std::stop_token stop);
+
+/// Whether every VM was read so lately that only differences need be.
+[[nodiscard]] bool isFresh(const WorldView &view);
+
 /// Looks at the world. Never starts the lab: nothing is what one that does not run holds. With an
 /// earlier look at the same castle only what differs is read, see observe, and every VM every
 /// ten minutes. Errors: as openRealSite and observe.

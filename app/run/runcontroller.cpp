@@ -23,7 +23,8 @@ RunController::RunController(DocumentSession *session, LiveState *live, QObject 
     connect(&d->codes, &CodePrompt::asked, this, &RunController::codeWanted);
     connect(&d->codes, &CodePrompt::withdrawn, this, &RunController::codeNotWanted);
     connect(&d->quietLook, &QuietLook::due, this, [this] {
-        if (d->activity == Activity::Idle) {
+        const bool isKnown = d->isWatched && d->live->world() && isFresh(*d->live->world());
+        if (d->activity == Activity::Idle && !isKnown) {
             d->look(d->live->world());
         }
     });
@@ -111,6 +112,11 @@ void RunController::setKeyStore(const QString &name)
     }
 }
 
+QString RunController::keyStoreName() const
+{
+    return d->keyStoreName;
+}
+
 Result<std::shared_ptr<KeyStore>> RunController::keyStore()
 {
     return d->openKeys();
@@ -134,6 +140,16 @@ EngineThread &RunController::engine()
 void RunController::setActive(bool isActive)
 {
     d->quietLook.setActive(isActive);
+}
+
+void RunController::setWatched(bool isWatched)
+{
+    d->isWatched = isWatched;
+}
+
+Result<JobSite> RunController::livingSite()
+{
+    return d->jobSite(Plan::Purpose::Destroy); // which asks least of the castle
 }
 
 QString RunController::journalFolder() const

@@ -52,6 +52,7 @@ public:
     [[nodiscard]] double clockFactor() const;
     /// The key store for the castle's own providers: `keychain`, `environment` or `file:PATH`.
     void setKeyStore(const QString &name);
+    [[nodiscard]] QString keyStoreName() const;
     /// Opened when it is first asked for; used in the engine's thread only. Errors: as
     /// openKeyStore.
     [[nodiscard]] Result<std::shared_ptr<KeyStore>> keyStore();
@@ -63,6 +64,11 @@ public:
     [[nodiscard]] EngineThread &engine();
     /// Whether the window is in front: only then the world is looked at again by itself.
     void setActive(bool isActive);
+    /// Whether somebody else watches the world, and calls refresh() when it changes.
+    void setWatched(bool isWatched);
+    /// The open castle at this place, for what is done beside the jobs. Errors: why it cannot be
+    /// used.
+    [[nodiscard]] Result<JobSite> livingSite();
     /// The folder of the journal of the open castle at this place.
     [[nodiscard]] QString journalFolder() const;
     /// The same of any castle anywhere: another may be open after a run than before it.
@@ -113,6 +119,9 @@ public Q_SLOTS:
 Q_SIGNALS:
     void activityChanged(); ///< also when a run is paused or goes on
     void placeChanged();
+    void castleChanged(); ///< to another one, or to another place: what was seen is forgotten
+    /// A look at the world has ended; without `trouble` the live state has what it saw.
+    void looked(const std::optional<castello::Error> &trouble);
     void planReady(const castello::Plan &plan);
     /// deploy() or destroy() has a plan with something to do: show it, ask, call carryOut().
     void consentWanted(const castello::Plan &plan);

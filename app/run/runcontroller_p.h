@@ -62,6 +62,7 @@ public:
     std::stop_source stop; ///< of the job that is on
     std::shared_ptr<RunHold> hold; ///< of the run that is on; used in the engine's thread only
     bool isPaused = false; ///< the same, as it is known here
+    bool isWatched = false;
     std::stop_source stopReveal; ///< of what is asked beside the jobs
     std::function<void()> waiting; ///< a job that begins when the look has ended
     QuietLook quietLook;

@@ -48,6 +48,7 @@ void RunController::Private::followDocument()
     const Castle &castle = session->castle();
     if (const QString now = identityOf(castle, place); now != identity) {
         identity = now;
+        Q_EMIT q->castleChanged();
         live->setWorld({});
         live->setPlan({});
         quietLook.stop();
@@ -153,6 +154,7 @@ void RunController::Private::look(const std::optional<WorldView> &before)
             [this, asked = identity](const Result<std::optional<WorldView>> &seen) {
                 if (asked == identity) {
                     looked(seen);
+                    Q_EMIT q->looked(seen ? std::nullopt : std::optional(seen.error()));
                 }
                 jobIsOver();
                 if (asked != identity) {

@@ -15,6 +15,7 @@ void confirm(QWidget *parent, const Confirmation &confirmation, const std::funct
         QMessageBox::Warning, {}, confirmation.question, QMessageBox::Cancel, parent);
     box->setObjectName(confirmation.name + u"Question"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
     box->setInformativeText(confirmation.explanation);
     QPushButton *agree = box->addButton(confirmation.agree, QMessageBox::DestructiveRole);
     agree->setObjectName(confirmation.name);

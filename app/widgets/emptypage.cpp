@@ -29,6 +29,7 @@ EmptyPage::EmptyPage(QWidget *parent)
     m_text->setObjectName(u"emptyText"_s);
     m_text->setProperty("role", u"muted"_s);
     for (QLabel *label : {m_title, m_text}) {
+        label->setTextFormat(Qt::PlainText);
         label->setAlignment(Qt::AlignCenter);
         label->setWordWrap(true);
     }

@@ -6,6 +6,7 @@ target_sources(castello_window PRIVATE
     commandpalette/commandmodel.cpp
     commandpalette/commandpalette.cpp
     commandpalette/fuzzymatch.cpp
+    commands/accesscommands.cpp
     commands/canvascommands.cpp
     commands/drawingcommands.cpp
     commands/filecommands.cpp
@@ -14,6 +15,8 @@ target_sources(castello_window PRIVATE
     commands/importcommand.cpp
     commands/importpage.cpp
     commands/kubeconfigcommand.cpp
+    commands/operationcommands.cpp
+    commands/ownterminal.cpp
     commands/panelcommands.cpp
     commands/runcommands.cpp
     commands/snapshotcommand.cpp

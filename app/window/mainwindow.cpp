@@ -9,6 +9,7 @@
 #include "app/widgets/style/icons.h"
 #include "app/window/aboutdialog.h"
 #include "app/window/commandpalette/commandpalette.h"
+#include "app/window/commands/accesscommands.h"
 #include "app/window/commands/canvascommands.h"
 #include "app/window/commands/drawingcommands.h"
 #include "app/window/commands/filecommands.h"
@@ -16,6 +17,7 @@
 #include "app/window/commands/identitycommands.h"
 #include "app/window/commands/importcommand.h"
 #include "app/window/commands/kubeconfigcommand.h"
+#include "app/window/commands/operationcommands.h"
 #include "app/window/commands/panelcommands.h"
 #include "app/window/commands/runcommands.h"
 #include "app/window/commands/snapshotcommand.h"
@@ -198,6 +200,15 @@ void MainWindow::makeShell()
     m_messages->floatOver(m_workbench->canvas(), kZoomBarWidth);
     new CanvasCommands(&m_workspace, m_workbench->canvas(), &m_actions);
     new DrawingCommands(&m_workspace, &m_actions, m_workbench->canvas()->viewModel(), this);
+    // Children of a widget, so that they end before the workspace does.
+    const auto *access = new AccessCommands(&m_workspace, &m_actions, m_messages, m_workbench);
+    m_operations = new OperationCommands(&m_workspace, &m_actions, m_messages, m_workbench);
+    connect(
+        access, &AccessCommands::logWanted, m_workbench, [this] { m_workbench->goTo(u"logs"_s); });
+    connect(m_actions.action(u"run.refresh"_s),
+        &QAction::triggered,
+        &m_workspace.monitor,
+        &CastleMonitor::lookNow);
     m_toolBar = new MainToolBar(&m_workspace, &m_actions, this);
     addToolBar(m_toolBar);
     auto *status = new StatusLine(&m_workspace, this);
@@ -207,6 +218,7 @@ void MainWindow::makeShell()
     makeMenus(menuBar(), m_actions, m_settings, m_files, *panels);
     connect(
         status, &StatusLine::problemsClicked, this, [this] { m_workbench->goTo(u"problems"_s); });
+    connect(status, &StatusLine::healthClicked, this, [this] { m_workbench->goTo(u"health"_s); });
 }
 
 void MainWindow::connectParts()
@@ -478,12 +490,13 @@ void MainWindow::closeEvent(QCloseEvent *event)
     finishTyping();
     // What is asked is answered later: the window closes then.
     event->ignore();
-    m_runs->whenIdle([this] {
+    const auto closeWhenSafe = [this] {
         m_files->whenSafe([this] {
             m_mayClose = true;
             QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
         });
-    });
+    };
+    m_operations->whenIdle([this, closeWhenSafe] { m_runs->whenIdle(closeWhenSafe); });
 }
 
 void MainWindow::changeEvent(QEvent *event)
@@ -491,6 +504,7 @@ void MainWindow::changeEvent(QEvent *event)
     if (event->type() == QEvent::ActivationChange && m_guard != nullptr) {
         m_guard->handleActivation(isActiveWindow());
         m_workspace.run.setActive(isActiveWindow());
+        m_workspace.monitor.setActive(isActiveWindow());
     }
     QMainWindow::changeEvent(event);
 }

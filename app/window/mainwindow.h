@@ -19,6 +19,7 @@ class FileCommands;
 class FileGuard;
 class IdentityCommands;
 class MessageArea;
+class OperationCommands;
 class RunCommands;
 class ThemeCommands;
 class WelcomePage;
@@ -85,6 +86,7 @@ private:
     FileCommands *m_files = nullptr;
     FileGuard *m_guard = nullptr;
     RunCommands *m_runs = nullptr;
+    OperationCommands *m_operations = nullptr;
     IdentityCommands *m_identity = nullptr;
     ThemeCommands *m_themes = nullptr;
     QStackedWidget *m_pages = nullptr;

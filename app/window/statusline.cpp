@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/statusline.h"
 
+#include "app/widgets/focus.h"
 #include "app/widgets/style/icons.h"
 
+#include <QAccessible>
 #include <QLabel>
 #include <QPushButton>
+#include <QTextDocument>
 
 #include <algorithm>
 
@@ -32,18 +35,28 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     , m_worldIcon(makeLabel(u"worldStateIcon"_s, this))
     , m_world(makeLabel(u"worldState"_s, this))
     , m_plan(makeLabel(u"planState"_s, this))
+    , m_health(new QPushButton(this))
     , m_problems(new QPushButton(this))
 {
     setObjectName(u"statusLine"_s);
     setSizeGripEnabled(false);
     setContentsMargins(8, 0, 8, 0);
+    m_health->setObjectName(u"healthState"_s);
+    m_health->setProperty("role", u"link"_s);
     m_problems->setObjectName(u"problemCount"_s);
     m_problems->setProperty("role", u"link"_s);
     m_problems->setToolTip(tr("Shows the problems"));
     addWidget(m_worldIcon);
     addWidget(m_world);
     addWidget(m_plan);
+    addPermanentWidget(m_health);
     addPermanentWidget(m_problems);
+    connect(m_health, &QPushButton::clicked, this, &StatusLine::healthClicked);
+    connect(&workspace->monitor, &CastleMonitor::changed, this, &StatusLine::showHealth);
+    connect(&workspace->monitor, &CastleMonitor::attentionChanged, this, [this] {
+        QAccessibleAnnouncementEvent news(this, m_workspace->monitor.summary());
+        QAccessible::updateAccessibility(&news);
+    });
     connect(m_problems, &QPushButton::clicked, this, &StatusLine::problemsClicked);
     connect(&workspace->live, &LiveState::worldChanged, this, &StatusLine::showWorld);
     connect(&workspace->run, &RunController::activityChanged, this, &StatusLine::showWorld);
@@ -54,6 +67,7 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
         &workspace->session, &DocumentSession::documentChanged, this, &StatusLine::showProblems);
     showWorld();
     showPlan();
+    showHealth();
     showProblems();
 }
 
@@ -108,6 +122,21 @@ void StatusLine::showPlan()
     const LiveState &live = m_workspace->live;
     m_plan->setVisible(live.plan().has_value());
     m_plan->setText(live.isPlanCurrent() ? tr("Plan is current") : tr("Plan is outdated"));
+}
+
+void StatusLine::showHealth()
+{
+    CastleMonitor &monitor = m_workspace->monitor;
+    const bool hasFailed = monitor.phase() == CastleMonitor::Phase::Failed;
+    const int count = monitor.health()->attentionCount();
+    const HealthState state = hasFailed ? HealthState::Unknown : monitor.health()->worstState();
+    m_health->setText(hasFailed ? tr("Health is unknown")
+            : count > 0         ? tr("%n need(s) attention", nullptr, count)
+                                : toText(state));
+    m_health->setIcon(healthIcon(state));
+    m_health->setToolTip(Qt::convertFromPlainText(monitor.summary(), Qt::WhiteSpaceNormal));
+    m_health->setAccessibleDescription(monitor.summary());
+    setShown(m_health, hasFailed || monitor.phase() == CastleMonitor::Phase::Watching, m_problems);
 }
 
 void StatusLine::showProblems()

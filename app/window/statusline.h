@@ -22,16 +22,19 @@ public:
 
 Q_SIGNALS:
     void problemsClicked();
+    void healthClicked();
 
 private:
     void showWorld();
     void showPlan();
     void showProblems();
+    void showHealth();
 
     Workspace *m_workspace;
     QLabel *m_worldIcon;
     QLabel *m_world;
     QLabel *m_plan;
+    QPushButton *m_health;
     QPushButton *m_problems;
 };
 

@@ -5,6 +5,10 @@
 #include "app/panels/canvas/canvasview.h"
 #include "app/panels/history/historypanel.h"
 #include "app/panels/inspector/inspectorpanel.h"
+#include "app/panels/living/eventspanel.h"
+#include "app/panels/living/healthpanel.h"
+#include "app/panels/living/logspanel.h"
+#include "app/panels/living/usagepanel.h"
 #include "app/panels/outline/outlinepanel.h"
 #include "app/panels/palette/palettepanel.h"
 #include "app/panels/plan/planpanel.h"
@@ -26,7 +30,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Counts up when panels come or go, so that an older arrangement is not half restored.
-constexpr int kLayoutVersion = 1;
+constexpr int kLayoutVersion = 2;
+constexpr int kLayoutWithoutLiving = 1;
 
 /// In place of a title bar: flat, and gone where tabs name the panels.
 void addCaption(QDockWidget *dock)
@@ -124,6 +129,12 @@ void Workbench::addPanels(Workspace *workspace)
         tr("Preview"),
         maker<PreviewPanel>(workspace, [this](auto *made) { connectPreview(made); })));
     hideTitle(addPanel(u"text"_s, tr("Text", "panel"), maker<TextPanel>(workspace)));
+    hideTitle(addPanel(u"health"_s, tr("Health"), maker<HealthPanel>(workspace, [this](auto *made) {
+        connectHealth(made);
+    })));
+    hideTitle(addPanel(u"events"_s, tr("Events"), maker<EventsPanel>(workspace)));
+    hideTitle(addPanel(u"logs"_s, tr("Logs"), maker<LogsPanel>(workspace)));
+    hideTitle(addPanel(u"usage"_s, tr("Usage"), maker<UsagePanel>(workspace)));
 }
 
 void Workbench::connectPalette(PalettePanel *palette)
@@ -137,6 +148,13 @@ void Workbench::connectPalette(PalettePanel *palette)
 void Workbench::connectOutline(OutlinePanel *outline)
 {
     connect(outline, &OutlinePanel::editRequested, m_canvas, &CanvasView::renameWanted);
+}
+
+void Workbench::connectHealth(HealthPanel *health)
+{
+    QList<QAction *> commands = m_actions->actions();
+    commands.removeIf([](const QAction *it) { return !it->objectName().startsWith(u"cluster."); });
+    health->setCommands(commands);
 }
 
 void Workbench::connectPreview(PreviewPanel *preview)
@@ -205,6 +223,9 @@ QDockWidget *Workbench::dock(const QString &id) const
 
 void Workbench::arrange()
 {
+    for (const QString &id : std::as_const(m_panelIds)) {
+        removeDockWidget(dock(id)); // else the tab bar of a group that is taken apart stays behind
+    }
     for (const QString &id : {u"palette"_s, u"outline"_s}) {
         addDockWidget(Qt::LeftDockWidgetArea, dock(id));
     }
@@ -215,6 +236,7 @@ void Workbench::arrange()
         tabifyDockWidget(dock(u"problems"_s), dock(id));
     }
     tabifyDockWidget(dock(u"preview"_s), dock(u"text"_s));
+    arrangeLiving();
     for (auto *panel : findChildren<QDockWidget *>(Qt::FindDirectChildrenOnly)) {
         if (panel->isFloating()) {
             panel->setFloating(false);
@@ -223,6 +245,30 @@ void Workbench::arrange()
     }
     dock(u"plan"_s)->raise();
     dock(u"preview"_s)->raise();
+}
+
+// Health apart from the others, so that a row and its log are seen together.
+void Workbench::arrangeLiving()
+{
+    for (const QString &id : {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s}) {
+        QDockWidget *neighbour = dock(id == u"health" ? u"problems"_s : u"preview"_s);
+        neighbour->isFloating() ? addDockWidget(Qt::BottomDockWidgetArea, dock(id))
+                                : tabifyDockWidget(neighbour, dock(id));
+    }
+}
+
+bool Workbench::restore(const QByteArray &layout)
+{
+    if (restoreState(layout, kLayoutVersion)) {
+        return true;
+    }
+    if (!restoreState(layout, kLayoutWithoutLiving)) {
+        return false;
+    }
+    arrangeLiving();
+    dock(u"plan"_s)->raise();
+    dock(u"preview"_s)->raise();
+    return true;
 }
 
 void Workbench::resetLayout()
@@ -236,7 +282,7 @@ void Workbench::showEvent(QShowEvent *event)
     QMainWindow::showEvent(event);
     // Sizes mean something only once there is a window to share out.
     if (m_placed == Placement::None) {
-        const bool isOld = restoreState(m_layout, kLayoutVersion);
+        const bool isOld = restore(m_layout);
         m_placed = isOld ? Placement::Restored : Placement::Ours;
         if (!isOld) {
             shareSpace();
@@ -268,7 +314,7 @@ void Workbench::restoreLayout(const QByteArray &layout)
 {
     if (m_placed == Placement::None) {
         m_layout = layout;
-    } else if (restoreState(layout, kLayoutVersion)) {
+    } else if (restore(layout)) {
         m_placed = Placement::Restored;
     }
 }

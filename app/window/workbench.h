@@ -13,6 +13,7 @@ class QDockWidget;
 namespace castello {
 
 class CanvasView;
+class HealthPanel;
 class OutlinePanel;
 class PalettePanel;
 class PreviewPanel;
@@ -57,10 +58,13 @@ private:
     void addPanels(Workspace *workspace);
     void connectPalette(PalettePanel *palette);
     void connectOutline(OutlinePanel *outline);
+    void connectHealth(HealthPanel *health);
     void connectPreview(PreviewPanel *preview);
     void leadToInspector();
     void leadToProblems(const Workspace &workspace);
     void arrange();
+    void arrangeLiving();
+    [[nodiscard]] bool restore(const QByteArray &layout);
     void shareSpace();
     QDockWidget *addPanel(const QString &id, const QString &title, LazyPanels::Maker maker);
     [[nodiscard]] QDockWidget *dock(const QString &id) const;

@@ -37,6 +37,7 @@ target_sources(castello_engine PRIVATE
     health/logreader.cpp
     health/lookout.cpp
     health/operations.cpp
+    health/podaccess.cpp
     keystores.cpp
     lease.cpp
     machines/clusteraccess.cpp

@@ -14,5 +14,6 @@ target_sources(castello_http PRIVATE
     tlskeys.cpp
     tlsprobe.cpp
     tlstrust.cpp
+    websocketframes.cpp
 )
 target_link_libraries(castello_http PUBLIC castello_async Qt6::Network QCoro6::Network PRIVATE OpenSSL::Crypto)

@@ -25,6 +25,9 @@ HttpExchange::HttpExchange(HttpRequest request, TlsTrust trust, SocketAddress se
     , m_server(std::move(server))
     , m_parser(m_request.method)
 {
+    if (m_request.onUpgrade) {
+        m_parser.allowUpgrade();
+    }
     m_done.setSingleShot(true);
     connect(&m_socket, &QSslSocket::sslErrors, this, &HttpExchange::judgeErrors);
     connect(&m_socket, &QSslSocket::encrypted, this, &HttpExchange::sendRequest);
@@ -182,7 +185,10 @@ QByteArray HttpExchange::head() const
     add("Host",
         (host.contains(':') ? '[' + host + ']' : host) + ':' + QByteArray::number(m_server.port));
     add("User-Agent", "castello/" CASTELLO_VERSION);
-    add("Connection", "close");
+    add("Connection", m_request.onUpgrade ? "Upgrade" : "close");
+    if (m_request.onUpgrade) {
+        add("Upgrade", m_request.upgrade);
+    }
     for (const HttpHeader &header : m_request.headers) {
         add(header.name, header.value);
     }
@@ -201,12 +207,21 @@ QByteArray HttpExchange::head() const
 
 void HttpExchange::receive()
 {
-    if (m_parser.feed(m_socket.readAll()) != HttpResponseParser::State::Incomplete) {
-        if (m_download.isOpen()) {
-            m_download.flush();
-        }
-        finish();
+    if (m_isHandedOver
+        || m_parser.feed(m_socket.readAll()) == HttpResponseParser::State::Incomplete) {
+        return;
     }
+    if (m_parser.state() == HttpResponseParser::State::Complete && m_parser.response().status == 101
+        && !m_isOver) {
+        m_isHandedOver = true;
+        m_done.stop();
+        m_request.onUpgrade(&m_socket, m_parser.response());
+        return;
+    }
+    if (m_download.isOpen()) {
+        m_download.flush();
+    }
+    finish();
 }
 
 void HttpExchange::hangUp()

@@ -61,6 +61,7 @@ private:
     qint64 m_saved = 0; ///< bytes of the download
     bool m_isBegun = false; ///< something of the request is out
     bool m_isSent = false; ///< all of it is
+    bool m_isHandedOver = false; ///< the socket speaks another protocol now
     bool m_isOver = false;
     bool m_isCancelled = false;
     QTimer m_done;

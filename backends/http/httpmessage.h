@@ -11,6 +11,8 @@
 #include <functional>
 #include <optional>
 
+class QAbstractSocket;
+
 namespace castello {
 
 struct HttpHeader
@@ -37,6 +39,8 @@ struct HttpFile
     HttpProgress onProgress {};
 };
 
+struct HttpResponse;
+
 /// One request as it goes on the wire. Content-Length, Host and Connection are added when it is
 /// sent.
 struct HttpRequest
@@ -52,6 +56,11 @@ struct HttpRequest
     std::optional<HttpFile> download {}; ///< takes the body of a successful answer; is overwritten
     /// Takes it in pieces instead, as they come.
     std::function<void(QByteArrayView bytes)> onBody {};
+    /// Asks to switch to this protocol. After a 101, `onUpgrade` gets the connection and the
+    /// answer, whose body is what was read of the new protocol already. The call then has no
+    /// deadline, and returns that answer when the connection has ended.
+    QByteArray upgrade {};
+    std::function<void(QAbstractSocket *, const HttpResponse &)> onUpgrade {};
 
     /// Whether repeating it cannot change anything (RFC 9110 9.2.1).
     [[nodiscard]] bool isRead() const { return method == "GET" || method == "HEAD"; }

@@ -157,8 +157,12 @@ HttpResponseParser::Stage HttpResponseParser::readHeader(const QByteArray &line)
 
 HttpResponseParser::Stage HttpResponseParser::stageAfterHead()
 {
+    if (m_response.status == 101 && m_allowsUpgrade) {
+        m_response.body = std::exchange(m_buffer, {});
+        return Stage::Complete;
+    }
     if (m_response.status < 200) {
-        // An interim answer; the real one follows. We never ask to switch protocols.
+        // An interim answer; the real one follows.
         return m_response.status == 101 ? Stage::Broken : Stage::StatusLine;
     }
     if (m_isHead || m_response.status == 204 || m_response.status == 304) {

@@ -31,6 +31,8 @@ public:
     /// Takes the body of a successful answer, of any length, in place of the response.
     using Sink = std::function<void(QByteArrayView bytes)>;
     void setSink(Sink sink) { m_sink = std::move(sink); }
+    /// Lets 101 be a complete answer, whose body is whatever came behind its head.
+    void allowUpgrade() { m_allowsUpgrade = true; }
 
     State feed(QByteArrayView bytes);
     /// The peer has closed: completes a body without a length, breaks everything else that is not
@@ -66,6 +68,7 @@ private:
     Sink m_sink;
     Limits m_limits;
     bool m_isHead;
+    bool m_allowsUpgrade = false;
     Stage m_stage = Stage::StatusLine;
     QByteArray m_buffer;
     qsizetype m_headBytes = 0;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_library(castello_kubernetes)
 target_sources(castello_kubernetes PRIVATE
+    channelsocket.cpp
     kubeconfig.cpp
     kubernetesapi.cpp
     kubernetesclient.cpp
@@ -9,5 +10,6 @@ target_sources(castello_kubernetes PRIVATE
     kubernetesjson.cpp
     kubernetesobjects.cpp
     kubernetesstreams.cpp
+    podstreams.cpp
 )
 target_link_libraries(castello_kubernetes PUBLIC castello_http)

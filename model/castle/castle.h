@@ -189,6 +189,7 @@ struct MetalLb
 struct Traefik
 {
     std::optional<IpAddress> address;
+    bool hasDashboard = false; ///< on a port that only the cluster reaches
     friend bool operator==(const Traefik &, const Traefik &) = default;
 };
 

@@ -242,6 +242,7 @@ inline constexpr auto kFields<MetalLb> = std::to_array<Field<MetalLb>>({
 template <>
 inline constexpr auto kFields<Traefik> = std::to_array<Field<Traefik>>({
     optional<&Traefik::address>(u"address"),
+    optional<&Traefik::hasDashboard>(u"dashboard"),
 });
 
 template <>

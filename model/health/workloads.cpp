@@ -39,6 +39,14 @@ bool isOver(const ObservedCastle &seen, const QJsonObject &pod)
         || (pod[u"metadata"][u"deletionTimestamp"].isString() && !seen.isDown(machineOfPod(pod)));
 }
 
+bool isRunningIn(const QJsonObject &pod, const QString &container)
+{
+    const QJsonArray statuses = pod[u"status"][u"containerStatuses"].toArray();
+    return std::any_of(statuses.begin(), statuses.end(), [&container](const QJsonValue &it) {
+        return it[u"name"] == container && it[u"state"][u"running"].isObject();
+    });
+}
+
 QString listOf(const QList<Workload> &workloads)
 {
     QStringList ids;
@@ -105,6 +113,43 @@ Result<Workload> findWorkload(const ObservedCastle &seen, const QString &name)
             "No machine, workload or pod is called “%1”; “castello health FILE --all” lists what "
             "there is")
             .arg(name));
+}
+
+Result<LogSource> findContainer(const ObservedCastle &seen, const QString &name)
+{
+    const QString podName = name.section(u'/', 0, 1);
+    const bool isOfPod = seen.objects[Watched::Pods].contains(podName);
+    const QString wanted = isOfPod ? name.section(u'/', 2) : QString();
+    return findWorkload(seen, isOfPod ? podName : name)
+        .and_then([&](Workload workload) -> Result<LogSource> {
+            std::ranges::stable_partition(workload.pods, [](const QJsonObject &pod) {
+                return findCondition(pod[u"status"], u"Ready").isTrue();
+            });
+            for (const QJsonObject &pod : std::as_const(workload.pods)) {
+                for (const LogSource &container : logsOfPod(pod)) {
+                    if ((wanted.isEmpty() || wanted == container.name)
+                        && isRunningIn(pod, container.name) && !seen.isDown(container.machine)) {
+                        return container;
+                    }
+                }
+            }
+            return failure(ErrorCode::NotFound,
+                Text::tr("No container of %1 runs; its health says why").arg(name));
+        });
+}
+
+quint16 firstPortOf(const ObservedCastle &seen, const LogSource &container)
+{
+    const QJsonObject pod
+        = seen.objects[Watched::Pods].value(container.space + u'/' + container.pod);
+    for (const QJsonValue each : pod[u"spec"][u"containers"].toArray()) {
+        for (const QJsonValue port : each[u"ports"].toArray()) {
+            if (port[u"protocol"].toString(u"TCP"_s) == u"TCP") {
+                return quint16(port[u"containerPort"].toInt());
+            }
+        }
+    }
+    return 0;
 }
 
 QString machineOfPod(const QJsonObject &pod)

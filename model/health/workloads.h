@@ -29,6 +29,11 @@ struct Workload
 /// both list what there is.
 [[nodiscard]] Result<Workload> findWorkload(const ObservedCastle &seen, const QString &name);
 
+/// A container that runs: `NAMESPACE/POD/CONTAINER`, or the first of a pod of what findWorkload
+/// knows, a ready pod if there is one. Errors: also NotFound when none runs.
+[[nodiscard]] Result<LogSource> findContainer(const ObservedCastle &seen, const QString &name);
+/// Of those that its pod declares for TCP; nought when there is none.
+[[nodiscard]] quint16 firstPortOf(const ObservedCastle &seen, const LogSource &container);
 [[nodiscard]] QString machineOfPod(const QJsonObject &pod);
 /// One for each container; those of init containers last.
 [[nodiscard]] QList<LogSource> logsOfPod(const QJsonObject &pod);

@@ -1,10 +1,15 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
-"""health, events, logs, top and operations on the sample, over sockets; kubectl sees the same."""
+"""health, events, logs, top, operations, shell and forward on the sample, over sockets; kubectl sees the same."""
 
 import json
+import os
+import pty
 import shutil
 import signal
+import socket
+import subprocess
+import termios
 import time
 import unittest
 
@@ -15,6 +20,8 @@ class LookingInside(SampleCase):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
+        with open(cls.castle, "a") as castle:
+            castle.write("apps: {blog: {image: ghcr.io/tazlab/blog:1.4}}\n")
         deployed = cls.bench.run("deploy", cls.castle, "--yes", *on_lab())
         assert deployed.code == 0, deployed
 
@@ -35,6 +42,10 @@ class LookingInside(SampleCase):
         self.addCleanup(process.stdout.close)
         self.addCleanup(process.kill)
         return process
+
+    def shell(self, *command, **streams):
+        return subprocess.run(self.bench.command("shell", self.castle, "source-controller", "--provider", "lab", "--", *command),
+                              env=self.bench.environment, capture_output=True, timeout=120, check=False, **(streams or {"input": b""}))
 
     def end(self, process):
         process.send_signal(signal.SIGINT)
@@ -87,12 +98,56 @@ class LookingInside(SampleCase):
         self.assertEqual(kubectl(f"logs -n {space} {pod}").splitlines()[:len(ours)], [line["line"].split(" ", 1)[1] for line in ours])
         self.assertEqual(set(kubectl("get nodes -o jsonpath={.items[*].metadata.name}").split()),
                          {item["name"] for item in self.lines("health")[0]["items"] if item["kind"] == "machine"})
+        self.assertEqual(kubectl(f"exec -n {space} {pod} -- hostname"), self.shell("hostname").stdout.decode())
         self.castello("restart", "source-controller", "--yes")  # so that some are not an hour old
         kept = {event["id"] for event in self.lines("events", "--tail", "-1")}
         theirs = {event["metadata"]["uid"] for event in json.loads(kubectl("get events -A -o json"))["items"]}
         kept |= {event["id"] for event in self.lines("events", "--tail", "-1")}
         self.assertTrue(theirs)
         self.assertLessEqual(theirs, kept)
+
+    def test_4_shell_passes_bytes_and_exit_code(self):
+        self.health_until(0)
+        data = os.urandom(3 << 20)
+        self.assertEqual(self.shell("cat", input=data).stdout, data)
+        ran = self.shell(input=b"echo a\nls\nexit 3\n")
+        self.assertEqual((ran.stdout, ran.returncode), (b"a\n", 3))
+        self.assertIn(b"ls: not found", ran.stderr)
+        self.assertEqual(self.shell("echo", "--help", "--version").stdout, b"--help --version\n")
+        self.assertIn(b"small images have no shell", self.shell("bash").stderr)
+
+    def test_4_shell_gives_the_terminal_back(self):
+        ours, theirs = pty.openpty()
+        before = termios.tcgetattr(theirs)
+        with subprocess.Popen(self.bench.command("shell", self.castle, "helm-controller", "--provider", "lab"),
+                              env=self.bench.environment, stdin=theirs, stdout=theirs, stderr=theirs) as process:
+            seen = b""
+            while b"$ " not in seen:
+                seen += os.read(ours, 1000)
+            self.assertFalse(termios.tcgetattr(theirs)[3] & termios.ISIG)
+            os.write(ours, b"exit 4\r")
+        self.assertEqual((process.returncode, termios.tcgetattr(theirs)), (4, before))
+
+    def test_4_traffic_is_forwarded_also_to_a_new_pod(self):
+        forward = self.bench.start("forward", self.castle, "blog", *on_lab("--json"))
+        self.addCleanup(forward.stdout.close)
+        self.addCleanup(forward.kill)
+        port = json.loads(next(line for line in forward.stdout if line.startswith("{")))["localPort"]
+
+        def page():
+            with socket.create_connection(("127.0.0.1", port)) as connection:
+                connection.sendall(b"GET / HTTP/1.1\r\n\r\n")
+                return connection.makefile().read()
+
+        first = page()
+        self.assertIn("blog-", first)
+        self.castello("restart", "blog", "--yes")
+        deadline = time.monotonic() + 90
+        while page() in (first, ""):
+            self.assertLess(time.monotonic(), deadline)
+        self.assertIn("name another one", self.castello("forward", "blog", f"{port}:80", code=1).err)
+        self.assertIn("is no port", self.castello("forward", "blog", "http", code=1).err)
+        self.end(forward)
 
     def test_5_operations_ask_first(self):
         self.assertIn("Drain worker-1", self.castello("restart", "worker-1", code=1).out)

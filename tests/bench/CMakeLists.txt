@@ -15,3 +15,7 @@ target_link_libraries(castello-canvas-bench PRIVATE castello_settings castello_t
 
 qt_add_executable(castello-engine-bench castello-engine-bench.cpp authorsreplay.cpp)
 target_link_libraries(castello-engine-bench PRIVATE castello_settings castello_test_castlestage)
+
+qt_add_executable(castello-living-bench castello-living-bench.cpp)
+target_link_libraries(castello-living-bench PRIVATE castello_settings castello_window castello_test_places Qt6::Test)
+add_dependencies(castello-living-bench castello-lab)

@@ -8,10 +8,10 @@
 #include "app/widgets/style/appstyle.h"
 #include "app/window/lazypanels.h"
 #include "app/window/mainwindow.h"
+#include "tests/bench/measurement.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
-#include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QQuickWidget>
@@ -38,20 +38,6 @@ qint64 cpuInMicroseconds()
     getrusage(RUSAGE_SELF, &usage);
     return (usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1'000'000LL + usage.ru_utime.tv_usec
         + usage.ru_stime.tv_usec;
-}
-
-qint64 residentKibibytes()
-{
-    QFile status(u"/proc/self/status"_s);
-    if (!status.open(QIODevice::ReadOnly)) {
-        return 0;
-    }
-    for (const QByteArray &line : status.readAll().split('\n')) {
-        if (line.startsWith("VmRSS:")) {
-            return line.simplified().split(' ').value(1).toLongLong();
-        }
-    }
-    return 0;
 }
 
 std::unique_ptr<QMainWindow> makeWindow(const QString &castle)
@@ -91,7 +77,7 @@ int main(int argc, char **argv)
         QApplication::quit();
     };
     const auto measureIdle = [&result, finish, idleSeconds] {
-        result.insert(u"residentKiB"_s, residentKibibytes());
+        result.insert(u"residentKiB"_s, castello::bench::residentKibibytes());
         const qint64 before = cpuInMicroseconds();
         QTimer::singleShot(std::chrono::seconds(idleSeconds), qApp, [&result, finish, before] {
             result.insert(u"idleCpuMicroseconds"_s, cpuInMicroseconds() - before);

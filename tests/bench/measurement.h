@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QElapsedTimer>
+#include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QList>
@@ -33,6 +34,20 @@ inline double milliseconds(const std::function<void()> &work)
         best = std::min(best, millisecondsOnce(work));
     }
     return best;
+}
+
+inline qint64 residentKibibytes()
+{
+    QFile status(QStringLiteral("/proc/self/status"));
+    if (!status.open(QIODevice::ReadOnly)) {
+        return 0;
+    }
+    for (const QByteArray &line : status.readAll().split('\n')) {
+        if (line.startsWith("VmRSS:")) {
+            return line.simplified().split(' ').value(1).toLongLong();
+        }
+    }
+    return 0;
 }
 
 /// Precondition: there are values.

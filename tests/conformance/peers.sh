@@ -60,6 +60,7 @@ conformance_here() {
         ctest --preset dev -R '^tst_real(flux|charts|removal)$' --verbose "${@:2}"
         return
     fi
+    build_real kubelet-streams kubernetes/kubelet .
     # The whole kit of vectors for age; ../shared has most of them.
     CASTELLO_AGE_TESTKIT=$(cd /tmp && go mod download -json "c2sp.org/CCTV/age@$age_kit_version" | sed -n 's/^\t"Dir": "\(.*\)".*/\1/p') ||
         say "the vectors for age could not be fetched"

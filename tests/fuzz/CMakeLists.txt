@@ -41,6 +41,7 @@ target_link_libraries(castello_fuzz_everyday PUBLIC Qt6::Core)
 
 castello_add_fuzzer(fuzz_httpresponse LIBRARY castello_http INPUTS 1000000
     SOURCES backends/http/httpmessage.cpp backends/http/httpresponseparser.cpp)
+castello_add_fuzzer(fuzz_websocket LIBRARY castello_http INPUTS 200000 SOURCES backends/http/websocketframes.cpp)
 castello_add_fuzzer(fuzz_configdifference LIBRARY castello_talos INPUTS 3000000
     SOURCES backends/talos/configdifference.cpp)
 castello_add_fuzzer(fuzz_archivedfile LIBRARY castello_talos INPUTS 300000

@@ -39,6 +39,10 @@ PanelCommands::PanelCommands(
         tr("Moves the keyboard to the part of the window before this one"),
         Qt::SHIFT | Qt::Key_F6,
         [this] { step(-1); });
+    const QHash<QString, Qt::Key> letters {{u"health"_s, Qt::Key_H},
+        {u"events"_s, Qt::Key_E},
+        {u"logs"_s, Qt::Key_G},
+        {u"usage"_s, Qt::Key_M}};
     int number = 0; // 0 is the canvas
     for (const QString &panel : QStringList {u"canvas"_s} + workbench->panelIds()) {
         const auto *dock = workbench->findChild<QDockWidget *>(panel, Qt::FindDirectChildrenOnly);
@@ -46,7 +50,8 @@ PanelCommands::PanelCommands(
         add(u"go."_s + panel,
             tr("Go to %1", "a panel").arg(title),
             tr("Shows the panel %1 and moves the keyboard there").arg(title),
-            QKeyCombination(Qt::ALT, Qt::Key(Qt::Key_0 + number++)),
+            letters.contains(panel) ? Qt::CTRL | Qt::SHIFT | letters[panel]
+                                    : Qt::ALT | Qt::Key(Qt::Key_0 + number++),
             [this, panel] { m_workbench->goTo(panel); });
     }
 }

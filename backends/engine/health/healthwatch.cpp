@@ -33,6 +33,7 @@ struct HealthWatch
     QSet<QString> dueMachines {};
     bool areTasksDue = false;
     bool hasNewUsage = false;
+    bool haveVmsChanged = false;
     int podChanges = 0;
     std::stop_source connections {}; ///< of the watches on Kubernetes that are open
 
@@ -64,6 +65,7 @@ Async<void> pulseLoop(HealthWatch *watch)
             watch->reconnect();
         }
         watch->areTasksDue |= !others.isEmpty();
+        watch->haveVmsChanged |= !others.isEmpty();
         watch->news.ring();
     }
 }
@@ -215,6 +217,7 @@ Async<void> tellLoop(HealthWatch *watch, std::function<void(const HealthNews &)>
         if (std::exchange(watch->hasNewUsage, false)) {
             news.usage = lookout.seen.usage;
         }
+        news.haveVmsChanged = std::exchange(watch->haveVmsChanged, false);
         tell(news);
         if (watch->clock()->now() - lastKept
             >= watch->scaled(std::chrono::seconds(kKeepingSeconds))) {

@@ -66,6 +66,7 @@ struct HealthNews
     std::optional<UsageHistory> usage {}; ///< all of it, when there is more
     QDateTime measuredAt {}; ///< what has no point since then is gone, or did not answer
     std::optional<Error> recordsTrouble {};
+    bool haveVmsChanged = false; ///< or their hosts, by what the providers tell
 };
 
 /// Judges what was seen, and keeps the events. The report is not kept yet.

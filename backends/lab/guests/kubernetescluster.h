@@ -61,6 +61,7 @@ struct PodTemplate
     QString image = app;
     QStringList claims {};
     Failure failure = Failure::None;
+    int port = 0; ///< the first that its container declares
 };
 
 struct Pod : PodTemplate

@@ -29,6 +29,15 @@ HttpConnection::HttpConnection(QSslSocket *socket,
 
 void HttpConnection::read()
 {
+    if (m_talk) {
+        const HttpTalk said = m_talk(std::exchange(m_buffer, {}) + m_socket->readAll());
+        m_socket->write(said.bytes);
+        if (said.isLast) {
+            m_talk = {};
+            m_socket->disconnectFromHost();
+        }
+        return;
+    }
     if (m_isClosing) {
         m_socket->readAll();
         return;
@@ -109,6 +118,13 @@ void HttpConnection::answer(const HttpResponse &response)
 {
     if (response.more) {
         goOn(response);
+        return;
+    }
+    if (response.talk) {
+        m_isClosing = true;
+        m_talk = response.talk;
+        m_socket->write(writeHttpResponse(response, false, true));
+        read();
         return;
     }
     m_requestCount++;

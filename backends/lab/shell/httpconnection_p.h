@@ -40,6 +40,7 @@ private:
     QByteArray m_buffer;
     std::optional<HttpRequest> m_request; ///< its head is read, its body or its answer is awaited
     bool m_awaitsAnswer = false;
+    std::function<HttpTalk(const QByteArray &)> m_talk; ///< once the protocol is another
     bool m_isClosing = false;
     int m_requestCount = 0;
 };

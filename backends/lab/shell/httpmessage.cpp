@@ -59,6 +59,9 @@ QByteArray writeHttpResponse(const HttpResponse &response, bool keepsAlive, bool
     for (const auto &[name, value] : response.headers) {
         text += name + ": " + value + "\r\n";
     }
+    if (response.talk) {
+        return text + "\r\n" + response.body;
+    }
     const QString date = QLocale::c().toString(
         QDateTime::currentDateTimeUtc(), QStringLiteral("ddd, dd MMM yyyy hh:mm:ss 'GMT'"));
     text += "Connection: " + QByteArray(keepsAlive ? "Keep-Alive" : "close") + "\r\n";

@@ -33,6 +33,13 @@ struct HttpRequest
     [[nodiscard]] QByteArray query() const; ///< raw, without the question mark
 };
 
+/// What a server says in a protocol that it has switched to.
+struct HttpTalk
+{
+    QByteArray bytes;
+    bool isLast = false;
+};
+
 /// One answer. The server adds Content-Length, Connection and Date.
 struct HttpResponse
 {
@@ -44,6 +51,8 @@ struct HttpResponse
     bool isLost = false; ///< nothing is written, the connection is closed
     /// Of an answer that goes on: asked again and again for what has come since; nothing = its end.
     std::function<std::optional<QByteArray>()> more {};
+    /// Of a 101: is given what the client sends from then on, and returns what goes back.
+    std::function<HttpTalk(const QByteArray &)> talk {};
 };
 
 /// Reads request line and header fields from a block that ends with the empty line. Nothing when it

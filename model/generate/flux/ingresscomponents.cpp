@@ -87,6 +87,9 @@ YamlValue traefikValues(const Castle &castle)
                 {u"permanent"_s, certificates->issuer == AcmeIssuer::Production},
             }));
     }
+    if (castle.components.traefik->hasDashboard) { // the chart's entry point for it is not exposed
+        values = *withYamlValue(values, {u"ingressRoute"_s, u"dashboard"_s, u"enabled"_s}, true);
+    }
     if (castle.components.gatewayApi) {
         values
             = *withYamlValue(values, {u"providers"_s, u"kubernetesGateway"_s, u"enabled"_s}, true);

@@ -319,6 +319,15 @@ void ScreenReader::deploysAndHearsHowItEnds()
     QVERIFY(told);
     check();
     QVERIFY(seen(u"Worker worker-1"_s, u"list item"_s).description.contains("running"_L1));
+    QVERIFY(m_bus.find(u"Healthy"_s, u"push button"_s, std::chrono::minutes(2)));
+    press(u"Healthy"_s, u"push button"_s);
+    (void)seen(u"worker-1, Machine, Healthy, *"_s, u"table cell"_s);
+    check();
+    for (const QString &panel : {u"Logs"_s, u"Usage"_s}) {
+        press(panel, u"page tab"_s);
+        (void)seen(panel == u"Logs" ? u"Pause"_s : u"Usage over time*"_s, {});
+        check();
+    }
 }
 
 QTEST_GUILESS_MAIN(ScreenReader)

@@ -12,6 +12,7 @@
 #include "model/plan/planner.h"
 #include "qml/canvas/models/canvasviewmodel.h"
 #include "tests/support/accessiblestates.h"
+#include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
 #include "tests/support/spokenname.h"
 
@@ -166,6 +167,7 @@ private Q_SLOTS:
     void everyPanelSaysWhatItIs_data();
     void everyPanelSaysWhatItIs();
     void aPlanAndARunSayHowTheyStand();
+    void aLivingCastleSaysHowItIs();
     void everyFormSaysWhatItAsks_data();
     void everyFormSaysWhatItAsks();
     void everyDialogSaysWhatItIs_data();
@@ -231,7 +233,11 @@ void TestAccessibility::everyPanelSaysWhatItIs_data()
              "run",
              "history",
              "preview",
-             "text"}) {
+             "text",
+             "health",
+             "events",
+             "logs",
+             "usage"}) {
         QTest::newRow(dock) << QString::fromLatin1(dock);
     }
 }
@@ -257,6 +263,27 @@ void TestAccessibility::aPlanAndARunSayHowTheyStand()
         check(m_window->findChild<QDockWidget *>(dock));
     }
     workspace->live.endRun();
+}
+
+void TestAccessibility::aLivingCastleSaysHowItIs()
+{
+    static QString announced;
+    const auto before = QAccessible::installUpdateHandler([](QAccessibleEvent *event) {
+        if (event->type() == QAccessible::Announcement) {
+            announced = static_cast<QAccessibleAnnouncementEvent *>(event)->message();
+        }
+    });
+    const HealthNews first = test::madeUpNews(2);
+    test::playNews(m_window->workspace(), first);
+    test::playNews(m_window->workspace(), test::failureOf(first, u"machine/worker-1"_s));
+    QAccessible::installUpdateHandler(before);
+    QCOMPARE(announced, u"1 thing needs attention."_s);
+    m_window->workspace()->selection.select(u"groups.worker.machines.worker-1"_s);
+    for (const QString &dock : {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s}) {
+        m_window->findChild<Workbench *>()->reveal(dock);
+        check(m_window->findChild<QDockWidget *>(dock));
+    }
+    check(m_window.get());
 }
 
 void TestAccessibility::everyFormSaysWhatItAsks_data()

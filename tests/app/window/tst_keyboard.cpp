@@ -5,6 +5,7 @@
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
 #include "app/window/workbench.h"
+#include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
 
 #include <QAbstractButton>
@@ -46,7 +47,7 @@ private Q_SLOTS:
     void cleanup();
     void tabGoesRoundTheWindow_data();
     void tabGoesRoundTheWindow();
-    void aNumberLeadsToEveryPanel();
+    void aShortcutLeadsToEveryPanel();
     void nextAndPreviousPanelGoRound();
     void escapeLeadsBackToTheCanvas();
     void renameEditsTheName();
@@ -139,8 +140,16 @@ void TestKeyboard::tabGoesRoundTheWindow_data()
 {
     QTest::addColumn<QString>("front");
     QTest::addColumn<int>("key");
-    for (const QString &panel :
-        {u"problems"_s, u"plan"_s, u"run"_s, u"history"_s, u"preview"_s, u"text"_s}) {
+    for (const QString &panel : {u"problems"_s,
+             u"plan"_s,
+             u"run"_s,
+             u"history"_s,
+             u"preview"_s,
+             u"text"_s,
+             u"health"_s,
+             u"events"_s,
+             u"logs"_s,
+             u"usage"_s}) {
         QTest::addRow("%s", qPrintable(panel)) << panel << int(Qt::Key_Tab);
         QTest::addRow("%s, backwards", qPrintable(panel)) << panel << int(Qt::Key_Backtab);
     }
@@ -150,6 +159,7 @@ void TestKeyboard::tabGoesRoundTheWindow()
 {
     QFETCH(const QString, front);
     QFETCH(const int, key);
+    test::playNews(m_window->workspace(), test::madeUpNews(2));
     find<Workbench>(u"workbench"_s)->reveal(front);
     QSet<QString> seen;
     const QWidget *start = canvas();
@@ -176,14 +186,16 @@ void TestKeyboard::tabGoesRoundTheWindow()
     QVERIFY2(missed.isEmpty(), qPrintable(missed.values().join(u' ')));
 }
 
-void TestKeyboard::aNumberLeadsToEveryPanel()
+void TestKeyboard::aShortcutLeadsToEveryPanel()
 {
-    int number = 0;
-    for (const QString &panel : find<Workbench>(u"workbench"_s)->panelIds()) {
-        press(Qt::Key_0 + ++number, Qt::AltModifier);
-        QCOMPARE(place(), panel);
+    const QStringList panels = find<Workbench>(u"workbench"_s)->panelIds();
+    const QList<Qt::Key> letters {Qt::Key_H, Qt::Key_E, Qt::Key_G, Qt::Key_M};
+    QCOMPARE(panels.size(), 9 + letters.size());
+    for (int at = 0; at < panels.size(); ++at) {
+        at < 9 ? press(Qt::Key_1 + at, Qt::AltModifier)
+               : press(letters.at(at - 9), Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(place(), panels.at(at));
     }
-    QCOMPARE(number, 9);
     press(Qt::Key_0, Qt::AltModifier);
     QCOMPARE(place(), u"canvasQuick"_s);
 }

@@ -10,6 +10,7 @@
 #include "tests/support/windowstage.h"
 
 #include <QDockWidget>
+#include <QTabBar>
 #include <QTest>
 
 #include <optional>
@@ -29,6 +30,7 @@ private Q_SLOTS:
     void tabGoesToNothingThatIsBehind();
     void panelsComeBackWhereTheyWere();
     void panelsKeepTheirSizes();
+    void aLayoutOfTheReleaseGetsTheNewPanels();
     void panelsComeAfterTheDrawing();
     void aPanelThatIsWantedComesAtOnce();
     void panelsMayBeWantedBeforeTheFirstPicture();
@@ -109,6 +111,32 @@ void TestWorkbench::panelsKeepTheirSizes()
         second.close();
         QTRY_VERIFY(!second.isVisible());
     }
+}
+
+void TestWorkbench::aLayoutOfTheReleaseGetsTheNewPanels()
+{
+    QMainWindow old;
+    for (const char *name : {"palette",
+             "outline",
+             "inspector",
+             "problems",
+             "plan",
+             "run",
+             "history",
+             "preview",
+             "text"}) {
+        auto *dock = new QDockWidget(&old);
+        dock->setObjectName(name);
+        old.addDockWidget(Qt::RightDockWidgetArea, dock);
+    }
+    m_stage->window->openSample();
+    auto *workbench = m_stage->window->findChild<Workbench *>();
+    const auto dock
+        = [workbench](const QString &id) { return workbench->findChild<QDockWidget *>(id); };
+    workbench->restoreLayout(old.saveState(1));
+    QCOMPARE(workbench->dockWidgetArea(dock(u"palette"_s)), Qt::RightDockWidgetArea);
+    QCOMPARE(workbench->tabifiedDockWidgets(dock(u"problems"_s)), QList {dock(u"health"_s)});
+    QCOMPARE(workbench->tabifiedDockWidgets(dock(u"preview"_s)).size(), 3);
 }
 
 void TestWorkbench::panelsComeAfterTheDrawing()
@@ -196,6 +224,8 @@ void TestWorkbench::aSmallScreenHoldsEveryPanel()
         }
     }
     QVERIFY(areas.size() > 4);
+    const auto bars = workbench->findChildren<QTabBar *>(Qt::FindDirectChildrenOnly);
+    QTRY_COMPARE(std::ranges::count_if(bars, &QWidget::isVisible), 2);
     for (const QWidget *area : std::as_const(areas)) {
         QVERIFY2(workbench->rect().contains(area->geometry()), qPrintable(area->objectName()));
         for (const QWidget *other : std::as_const(areas)) {

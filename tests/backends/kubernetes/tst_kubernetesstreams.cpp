@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/kubernetes/kubernetesclient.h"
 #include "backends/kubernetes/kubernetesstreams.h"
+#include "backends/kubernetes/podstreams.h"
 #include "backends/secrets/pki/pki.h"
 #include "tests/support/await.h"
+#include "tests/support/says.h"
 #include "tests/support/scriptedserver.h"
 
 #include <QJsonDocument>
@@ -41,6 +43,25 @@ ScriptedServer::Script streaming(const QByteArray &body, bool ends)
 const QByteArray kPod
     = R"({"metadata":{"namespace":"a","name":"b","resourceVersion":"8"},"spec":{"containers":[{"name":"c","env":[{"value":"hunter2"}]}]}})";
 const LogOrder kOrder {{LogSource::Kind::Container, {}, u"c"_s, u"a"_s, u"b/../c"_s}, 0};
+
+/// Switches to WebSocket and sends these messages of channels at once, in the same packet.
+ScriptedServer::Script switching(
+    const QList<QByteArray> &messages, ScriptedReply::Then then = ScriptedReply::Then::Close)
+{
+    return [=](const ReceivedRequest &request) {
+        QByteArray bytes = "HTTP/1.1 101 Switching Protocols\r\nSec-WebSocket-Accept: "
+            + webSocketAccept(request.header("Sec-WebSocket-Key")) + "\r\n\r\n";
+        for (const QByteArray &message : messages) {
+            bytes += QByteArray(1, char(0x82)) + char(message.size()) + message;
+        }
+        return ScriptedReply {bytes, then};
+    };
+}
+
+const QByteArray kExitStatus
+    = "\x03"
+      R"({"status":"Failure","details":{"causes":[{"reason":"ExitCode","message":"7"}]}})";
+const ExecOrder kExec {kOrder.source, {u"sh"_s, u"a&b=c d"_s}};
 
 } // namespace
 
@@ -117,6 +138,53 @@ private Q_SLOTS:
         }
         QCOMPARE(codeOf(await(watchKubernetes(routeTo(refusing), Watched::Pods, u"7"_s, {}, {}))),
             ErrorCode::PermissionDenied);
+    }
+
+    void runsACommandToItsExitCode()
+    {
+        const ScriptedServer server(switching({"\x01", "\x01out", kExitStatus}));
+        QByteArray output;
+        const auto use = [&output](ChannelSocket *channels) {
+            connect(channels,
+                &ChannelSocket::received,
+                channels,
+                [&output](quint8 channel, const QByteArray &bytes) {
+                    output += channel == ExecChannel::Output ? bytes : QByteArray();
+                });
+        };
+        QCOMPARE(await(execInPod(routeTo(server), kExec, use, {})).value(), 7);
+        QCOMPARE(output, "out");
+        const ReceivedRequest request = server.requests().first();
+        QVERIFY(request.target.startsWith("/api/v1/namespaces/a/pods/b%2F..%2Fc/exec?"));
+        QCOMPARE(request.parameters()[u"command"_s], u"a&b=c d"_s);
+    }
+
+    void saysWhyACommandHasNoExitCode()
+    {
+        const auto outcome = [](const ScriptedServer::Script &script,
+                                 std::chrono::milliseconds patience = 20s) {
+            const ScriptedServer server(script);
+            return codeOf(
+                await(execInPod(routeTo(server, patience), kExec, [](ChannelSocket *) { }, {})));
+        };
+        QCOMPARE(outcome(switching({"\x01out"})), ErrorCode::Unreachable);
+        QCOMPARE(outcome([](const auto &) { return answer("403 Forbidden", "{}"); }),
+            ErrorCode::PermissionDenied);
+        QCOMPARE(
+            outcome([](const auto &) { return answer("200 OK", "{}"); }), ErrorCode::Unexpected);
+        QCOMPARE(
+            outcome([](const auto &) { return ScriptedReply {"HTTP/1.1 101 Switching\r\n\r\n"}; }),
+            ErrorCode::Unexpected);
+        QCOMPARE(outcome([](const auto &) { return silence(); }, 2s), ErrorCode::Timeout);
+    }
+
+    void leavesACommandWhenStopped()
+    {
+        const ScriptedServer server(switching({}, ScriptedReply::Then::StaySilent));
+        std::stop_source stop;
+        const auto use = [&stop](ChannelSocket *) { stop.request_stop(); };
+        QCOMPARE(codeOf(await(execInPod(routeTo(server), kExec, use, stop.get_token()))),
+            ErrorCode::Cancelled);
     }
 };
 

@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-// Lists, watches and health against Kubernetes' own API server, controller manager and scheduler.
+// Lists, watches, health, exec and port-forward against Kubernetes' own API server, controller
+// manager and scheduler.
 #include "backends/kubernetes/kubernetesclient.h"
 #include "backends/kubernetes/kubernetesstreams.h"
+#include "backends/kubernetes/podstreams.h"
 #include "backends/secrets/pki/pki.h"
 #include "model/health/assess.h"
 #include "model/health/castleevent.h"
@@ -14,8 +16,10 @@
 
 #include <QJsonDocument>
 #include <QProcess>
+#include <QRandomGenerator>
 #include <QStandardPaths>
 #include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -151,7 +155,99 @@ private Q_SLOTS:
         QCOMPARE_LT(event.time.secsTo(QDateTime::currentDateTimeUtc()), kPatience / 1000);
     }
 
+    void runsCommandsThroughAKubeletsOwnCode()
+    {
+        if (QStandardPaths::findExecutable(u"kubelet-streams"_s).isEmpty()) {
+            QSKIP("needs kubelet-streams, which ./dev conformance builds");
+        }
+        const QString port = freePort();
+        start(u"kubelet-streams %1 crt key"_s.arg(port));
+        HttpRequest machine {"POST",
+            "/api/v1/nodes",
+            {{"Content-Type", "application/yaml"}},
+            {},
+            "metadata: {name: here}\nstatus: {addresses: [{type: InternalIP, address: 127.0.0.1}], "
+            "daemonEndpoints: {kubeletEndpoint: {Port: "
+                + port.toLatin1() + "}}}"};
+        QVERIFY(await(askKubernetes(m_client->route(), machine, {})));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            apply("{apiVersion: v1, kind: Pod, metadata: {namespace: web, name: p}, spec: "
+                  "{nodeName: here, containers: [{name: c, image: i}]}}"),
+            kPatience);
+        QTRY_VERIFY_WITH_TIMEOUT(exec({u"true"_s}).has_value(), kPatience);
+
+        const QByteArray data = noise();
+        QCOMPARE(exec({u"sh"_s, u"-c"_s, u"cat; echo 'a&b +c' >&2; exit 7"_s}, data).value(), 7);
+        QVERIFY(m_output[ExecChannel::Output] == data);
+        QCOMPARE(m_output[ExecChannel::ErrorOutput], "a&b +c\n");
+        CASTELLO_SAYS(exec({u"nothing"_s}).error().toString(), u"executable file not found");
+        QCOMPARE(exec({u"sh"_s}, {}, true).value(), 0);
+        QCOMPARE(m_output[ExecChannel::Output], "81x25");
+    }
+
+    void forwardsThroughAKubeletsOwnCode()
+    {
+        if (m_output.isEmpty()) {
+            QSKIP("needs the pod of the test before");
+        }
+        const QByteArray data = noise();
+        QTcpServer inPod; // says it all back, and hangs up
+        QTcpServer here;
+        QVERIFY(inPod.listen(QHostAddress::LocalHost) && here.listen(QHostAddress::LocalHost));
+        connect(&inPod, &QTcpServer::pendingConnectionAvailable, this, [&] {
+            QTcpSocket *asker = inPod.nextPendingConnection();
+            connect(asker, &QIODevice::readyRead, asker, [asker, &data] {
+                if (asker->bytesAvailable() == data.size()) {
+                    asker->write(asker->readAll());
+                    asker->disconnectFromHost();
+                }
+            });
+        });
+        QTcpSocket browser;
+        browser.connectToHost(QHostAddress::LocalHost, here.serverPort());
+        browser.write(data);
+        QTRY_VERIFY(here.hasPendingConnections());
+        QTcpSocket *connection = here.nextPendingConnection();
+        QVERIFY(
+            await(forwardConnection(m_client->route(), m_pod, inPod.serverPort(), connection, {})));
+        QTRY_COMPARE_WITH_TIMEOUT(browser.bytesAvailable(), data.size(), kPatience);
+        QVERIFY(browser.readAll() == data);
+        CASTELLO_SAYS(await(forwardConnection(
+                                m_client->route(), m_pod, freePort().toUShort(), connection, {}))
+                          .error()
+                          .toString(),
+            u"connection refused");
+    }
+
 private:
+    /// More than all buffers on the way hold.
+    static QByteArray noise()
+    {
+        QList<quint32> numbers(8 << 20);
+        QRandomGenerator(1).fillRange(numbers.data(), numbers.size());
+        return {reinterpret_cast<const char *>(numbers.constData()), numbers.size() * 4};
+    }
+
+    Result<int> exec(
+        const QStringList &command, const QByteArray &input = {}, bool hasTerminal = false)
+    {
+        m_output.clear();
+        const auto use = [&](ChannelSocket *channels) {
+            connect(channels,
+                &ChannelSocket::received,
+                this,
+                [this](quint8 channel, const QByteArray &bytes) { m_output[channel] += bytes; });
+            if (hasTerminal) {
+                channels->send(ExecChannel::Resize, "{\"Width\":81,\"Height\":25}");
+            }
+            for (qsizetype at = 0; at < input.size(); at += 70'000) {
+                channels->send(ExecChannel::Input, input.mid(at, 70'000));
+            }
+            channels->send(ExecChannel::End, QByteArray(1, ExecChannel::Input));
+        };
+        return await(execInPod(m_client->route(), {m_pod, command, hasTerminal}, use, {}));
+    }
+
     void start(const QString &line)
     {
         QProcess &program = m_programs.emplace_back();
@@ -193,6 +289,8 @@ private:
     std::optional<KubernetesClient> m_client;
     ObservedCastle m_seen {Castle()};
     QMap<QString, CastleEvent> m_events; ///< by reason
+    LogSource m_pod {LogSource::Kind::Container, {}, u"c"_s, u"web"_s, u"p"_s};
+    QMap<quint8, QByteArray> m_output; ///< of the last command, by channel
 };
 
 QTEST_GUILESS_MAIN(TestRealWatch)

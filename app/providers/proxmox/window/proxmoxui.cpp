@@ -3,6 +3,7 @@
 #include "app/providers/proxmox/window/proxmoxui.h"
 
 #include "app/providers/proxmox/window/providerdialog.h"
+#include "backends/http/formencoding.h"
 #include "model/base/text.h"
 #include "model/providers/providerkind.h"
 
@@ -29,6 +30,19 @@ QUrl pageOf(const ProviderSettings &provider, const VmRef &place)
     return page;
 }
 
+/// Source: pve-manager, www/manager6/Utils.js, openVNCViewer.
+QUrl consoleOf(const ProviderSettings &provider, const VmRef &place)
+{
+    QUrl page = pageOf(provider, place).adjusted(QUrl::RemoveFragment);
+    page.setQuery(
+        QString::fromLatin1(encodeForm({{u"console"_s, place.id.isEmpty() ? u"shell"_s : u"kvm"_s},
+            {u"novnc"_s, u"1"_s},
+            {u"vmid"_s, place.id},
+            {u"node"_s, place.host.host},
+            {u"resize"_s, u"scale"_s}})));
+    return page;
+}
+
 } // namespace
 
 ProviderUi proxmoxUi()
@@ -42,6 +56,7 @@ ProviderUi proxmoxUi()
         .connect = makeDialog,
         .openText = Text::tr("Open &in Proxmox"),
         .page = pageOf,
+        .console = consoleOf,
     };
 }
 

@@ -41,6 +41,7 @@ target_sources(castello_lab_guests_face PRIVATE
     machineservice.cpp
     machinestreams.cpp
     objectsapi.cpp
+    podstreams.cpp
     servercertificate.cpp
     stateservice.cpp
     talosaccess.cpp

@@ -6,6 +6,7 @@
 #include "backends/lab/guests/face/kubernetesdiscovery.h"
 #include "backends/lab/guests/face/kubernetesobjects.h"
 #include "backends/lab/guests/face/objectsapi.h"
+#include "backends/lab/guests/face/podstreams.h"
 
 #include <QJsonDocument>
 #include <QUrlQuery>
@@ -229,6 +230,9 @@ HttpResponse ResourceCall::pods(const QString &namespaceName, const QStringList 
     }
     if (is("GET") && path.value(1) == u"log") {
         return answerPodLog(m_cluster, *pod, m_query, m_now);
+    }
+    if (path.value(1) == u"exec" || path.value(1) == u"portforward") {
+        return answerPodStream(m_request, *pod);
     }
     const bool isEviction = path.size() == 2 && path.at(1) == u"eviction";
     if (is("GET") && path.size() == 1) {

@@ -204,7 +204,12 @@ QJsonObject toJson(const Pod &pod, const KubernetesCluster &cluster)
     if (pod.owner == Pod::Owner::Machine) {
         meta[u"annotations"] = QJsonObject {{u"kubernetes.io/config.mirror"_s, pod.uid}};
     }
-    const QJsonArray containers {QJsonObject {{u"name"_s, pod.container}, {u"image"_s, pod.image}}};
+    QJsonObject container {{u"name"_s, pod.container}, {u"image"_s, pod.image}};
+    if (pod.port != 0) {
+        container[u"ports"]
+            = QJsonArray {QJsonObject {{u"containerPort"_s, pod.port}, {u"protocol"_s, u"TCP"_s}}};
+    }
+    const QJsonArray containers {container};
     QJsonObject spec {{u"containers"_s, containers}};
     const bool isPlaced = !pod.kubernetesNode.isEmpty();
     QJsonObject status = withCondition(

@@ -46,6 +46,7 @@ PodTemplate templateOf(const QJsonObject &deployment)
         key.space,
         container[u"name"].toString(key.name),
         container[u"image"].toString()};
+    pods.port = container[u"ports"][0][u"containerPort"].toInt();
     for (const QJsonValue volume : told[u"spec"][u"volumes"].toArray()) {
         if (volume[u"persistentVolumeClaim"].isObject()) {
             pods.claims.append(volume[u"persistentVolumeClaim"][u"claimName"].toString());

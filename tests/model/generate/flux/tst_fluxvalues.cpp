@@ -61,6 +61,13 @@ private Q_SLOTS:
         QCOMPARE(release(u"traefik", u"values.ports"_s), u"-");
     }
 
+    void servesTraefiksDashboardOnlyWhenAsked()
+    {
+        QCOMPARE(release(u"traefik", u"values.ingressRoute"_s), u"-");
+        m_castle.components.traefik->hasDashboard = true;
+        QCOMPARE(release(u"traefik", u"values.ingressRoute.dashboard.enabled"_s), u"true");
+    }
+
     void findsWhatPrunesClaimsHoweverItIsWritten()
     {
         const QString file = clusterFolder(m_castle) + u"/apps.yaml"_s;

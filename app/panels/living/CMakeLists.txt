@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+target_sources(castello_window PRIVATE
+    eventspanel.cpp
+    healthpanel.cpp
+    livingpanel.cpp
+    livingtable.cpp
+    logspanel.cpp
+    logview.cpp
+    usagechart.cpp
+    usagemodel.cpp
+    usagepanel.cpp
+)

@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/panels/living/healthpanel.h"
+
+#include "app/panels/living/livingtable.h"
+#include "app/widgets/elidedlabel.h"
+#include "app/workspace.h"
+
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QSplitter>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
+    : LivingPanel(workspace,
+          tr("Hosts, machines, services, volumes and applications are listed here, with what is "
+             "wrong and what to do."),
+          parent)
+    , m_workspace(workspace)
+    , m_summary(new ElidedLabel)
+    , m_search(makeSearch(u"healthFilter"_s, tr("Filter the health list")))
+    , m_actions(new QPushButton(tr("Actions")))
+    , m_menu(new QMenu(this))
+    , m_table(new LivingTable(u"healthTable"_s,
+          tr("Health"),
+          monitor().health(),
+          {QString(), u"Deployment"_s, toText(HealthState::Progressing), u"00 h 00 min"_s}))
+    , m_details(new RowDetails(u"healthDetails"_s, tr("Cause, consequence and remedy")))
+{
+    m_summary->setObjectName(u"healthSummary"_s);
+    m_summary->setTextFormat(Qt::PlainText);
+    m_summary->setProperty("role", u"title"_s);
+    m_search->setMaximumWidth(130);
+    m_actions->setObjectName(u"healthActions"_s);
+    m_actions->setMenu(m_menu);
+    m_menu->setToolTipsVisible(true);
+    m_table->setOrder([model = monitor().health()](int row, int other, int) {
+        return comesBefore(model->items().at(row), model->items().at(other));
+    });
+    m_table->setPlaceholder(tr("Nothing matches the filter."));
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    auto *halves = new QSplitter;
+    halves->addWidget(m_table);
+    halves->addWidget(m_details);
+    halves->setSizes({6300, 3700});
+    fill({m_summary, m_search, m_actions}, {halves});
+
+    connect(m_search, &QLineEdit::textChanged, this, &HealthPanel::filter);
+    connect(m_menu, &QMenu::aboutToShow, this, &HealthPanel::fillMenu);
+    connect(m_table, &QWidget::customContextMenuRequested, this, [this](const QPoint &point) {
+        m_menu->popup(m_table->viewport()->mapToGlobal(point));
+    });
+    connect(m_table, &LivingTable::chosen, this, [this] {
+        const int row = m_table->chosenRow();
+        monitor().setSubject(row < 0 ? QString() : monitor().health()->items().at(row).id());
+    });
+    connect(m_table, &LivingTable::opened, this, &HealthPanel::reveal);
+    connect(&monitor(), &CastleMonitor::changed, this, &HealthPanel::showNews);
+    connect(&monitor(), &CastleMonitor::subjectChanged, this, &HealthPanel::showSubject);
+    showNews();
+}
+
+HealthPanel::~HealthPanel()
+{
+    m_table->disconnect(this);
+}
+
+void HealthPanel::filter()
+{
+    m_table->setFilter([model = monitor().health(), text = m_search->text()](int row) {
+        const HealthItem &item = model->items().at(row);
+        return text.isEmpty()
+            || QStringList {item.name, kindText(item), toText(item.state), item.reason}
+                   .join(u' ')
+                   .contains(text, Qt::CaseInsensitive);
+    });
+}
+
+void HealthPanel::showNews()
+{
+    m_summary->setText(monitor().summary());
+    m_summary->setToolTip(Qt::convertFromPlainText(monitor().summary(), Qt::WhiteSpaceNormal));
+    m_table->viewport()->update(); // the ages
+    showSubject();
+}
+
+// Without a subject it explains the worst trouble: that is what a person came for.
+void HealthPanel::showSubject()
+{
+    const HealthModel &model = *monitor().health();
+    std::optional<HealthItem> item = monitor().subject();
+    {
+        const QSignalBlocker quiet(m_table); // a subject may be filtered away
+        m_table->chooseRow(item ? model.rowOf(item->id()) : -1);
+    }
+    m_actions->setEnabled(item.has_value());
+    if (!item && model.attentionCount() > 0) {
+        item = *std::ranges::min_element(model.items(), comesBefore);
+    }
+    if (!item) {
+        m_details->tell({}, {});
+        m_details->setPlaceholderText(tr("Choose a row to read about it and to act on it."));
+        return;
+    }
+    const QString state = item->reason.isEmpty()
+        ? toText(item->state)
+        : u"%1 (%2)"_s.arg(toText(item->state), item->reason);
+    const QString time = QLocale().toString(item->since.toLocalTime(), QLocale::ShortFormat);
+    m_details->tell(u"%1 %2: %3"_s.arg(kindText(*item), item->name, state),
+        explanationOf(*item)
+            << (item->isSinceExact ? tr("Since: %1") : tr("First seen so: %1")).arg(time));
+}
+
+void HealthPanel::reveal()
+{
+    if (const auto item = monitor().subject(); item && !item->items.isEmpty()) {
+        m_workspace->selection.reveal(item->items.first());
+        monitor().setSubject(item->id()); // which the selection has just changed
+    }
+}
+
+void HealthPanel::fillMenu()
+{
+    m_menu->clear();
+    const auto item = monitor().subject();
+    m_menu->addAction(tr("Show on the canvas"), this, &HealthPanel::reveal)
+        ->setEnabled(item && !item->items.isEmpty());
+    for (QAction *command : std::as_const(m_commands)) {
+        if (command->isEnabled()) {
+            m_menu->addAction(command);
+        }
+    }
+}
+
+} // namespace castello

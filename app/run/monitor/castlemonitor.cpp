@@ -1,0 +1,292 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/run/monitor/castlemonitor.h"
+
+#include "backends/engine/health/healthwatch.h"
+#include "model/edit/itempath.h"
+#include "qml/workspace/selection.h"
+
+namespace castello {
+
+/// Used in the engine's thread only, where the lookout also ends: it is the watch's.
+struct CastleMonitor::Shared
+{
+    std::weak_ptr<Lookout> lookout;
+    std::shared_ptr<WatchPace> pace = std::make_shared<WatchPace>();
+};
+
+namespace {
+
+using TellNews = std::function<void(const HealthNews &)>;
+
+Async<void> watchCastle(JobSite job,
+    std::shared_ptr<std::weak_ptr<Lookout>> known,
+    std::shared_ptr<WatchPace> pace,
+    TellNews relay,
+    std::stop_token stop)
+{
+    const TellNews tell = [relay](HealthNews news) {
+        news.report.items = {};
+        relay(news);
+    };
+    job.logins = job.logins.quietly();
+    CASTELLO_CO_TRY(site, openLivingSite(job, stop));
+    CASTELLO_CO_TRY(lookout, inspect(site, stop));
+    CASTELLO_CO_TRY(news, firstNews(lookout, stop));
+    *known = lookout;
+    if (!news.report.items.isEmpty()) {
+        tell(std::move(news));
+    }
+    co_return co_await watchHealth(lookout, pace, tell, stop);
+}
+
+Async<void> readCastleLog(
+    JobSite job, LookoutPointer lookout, LogOrder order, LogListener listener, std::stop_token stop)
+{
+    if (!lookout) {
+        CASTELLO_CO_TRY(site, openLivingSite(job, stop));
+        CASTELLO_CO_TRY(own, inspect(site, stop));
+        lookout = own;
+    }
+    co_return co_await readLog(lookout, order, listener, stop);
+}
+
+/// A VM that cannot be read may be ours.
+bool mayLive(const WorldView &view)
+{
+    return !view.ownership.ours.isEmpty()
+        || std::ranges::any_of(
+            view.world.vms, [](const ObservedVm &vm) { return !vm.trouble.isEmpty(); });
+}
+
+/// Whether the canvas shows such a change too.
+bool isDrawn(const HealthItem &item)
+{
+    return item.kind <= HealthKind::Machine || item.kind == HealthKind::Flux;
+}
+
+} // namespace
+
+CastleMonitor::CastleMonitor(RunController *run, LiveState *live, Selection *selection)
+    : m_run(run)
+    , m_live(live)
+    , m_selection(selection)
+    , m_shared(std::make_shared<Shared>())
+    , m_watch(run)
+{
+    connect(live, &LiveState::worldChanged, this, &CastleMonitor::followWorld);
+    connect(run, &RunController::looked, this, &CastleMonitor::followLook);
+    connect(run, &RunController::castleChanged, this, &CastleMonitor::forget);
+    connect(run, &RunController::runStarted, this, [this] { halt(Phase::Paused); });
+    connect(run, &RunController::runEnded, this, [this] {
+        if (m_phase == Phase::Paused) {
+            m_phase = Phase::NotDeployed;
+            m_begunAt.reset();
+            followWorld();
+        }
+    });
+    connect(selection, &Selection::changed, this, &CastleMonitor::followSelection);
+}
+
+QString CastleMonitor::summary() const
+{
+    switch (m_phase) {
+    case Phase::NotDeployed:
+        return HealthReport().summary();
+    case Phase::Looking:
+        return tr("Looking into the castle…");
+    case Phase::Paused:
+        return tr("Not watched while a run is on.");
+    case Phase::Watching:
+    case Phase::Failed:
+        break;
+    }
+    return m_summary;
+}
+
+std::optional<HealthItem> CastleMonitor::subject() const
+{
+    const int row = m_health.rowOf(m_subject);
+    return row < 0 ? std::nullopt : std::optional(m_health.items().at(row));
+}
+
+void CastleMonitor::setSubject(const QString &id)
+{
+    if (std::exchange(m_subject, id) != id) {
+        Q_EMIT subjectChanged();
+    }
+}
+
+void CastleMonitor::setActive(bool isActive)
+{
+    m_isActive = isActive;
+    m_run->engine().post([pace = m_shared->pace, isActive] {
+        pace->pulse = isActive ? WatchPace::kInFront : WatchPace::kBehind;
+        if (isActive) {
+            pace->lookNow.ring();
+        }
+    });
+}
+
+void CastleMonitor::lookNow()
+{
+    if (m_watch.isOn()) {
+        m_run->engine().post([pace = m_shared->pace] { pace->lookNow.ring(); });
+    } else if (m_phase == Phase::Failed) {
+        begin();
+    }
+}
+
+void CastleMonitor::startLog(SideJob &job,
+    const LogOrder &order,
+    const LogListener &listener,
+    const std::function<void(Result<void>)> &then)
+{
+    const auto site = m_run->livingSite();
+    if (!site) {
+        then(std::unexpected(site.error()));
+        return;
+    }
+    const LogListener relayed {job.relay(listener.onLines), job.relay(listener.onBreak)};
+    job.start<void>(
+        [=, shared = m_shared](const std::stop_token &stop) {
+            return readCastleLog(*site, shared->lookout.lock(), order, relayed, stop);
+        },
+        then);
+}
+
+void CastleMonitor::take(const HealthNews &news)
+{
+    const int attention = m_health.attentionCount();
+    const bool isFirst = m_phase != Phase::Watching;
+    if (isFirst) {
+        m_health.reset(news.changes.changed, news.report.time);
+        m_events.reset(news.events);
+    } else {
+        const bool isNewsToDraw
+            = std::ranges::any_of(news.changes.changed, [this](const HealthItem &item) {
+                  const int row = m_health.rowOf(item.id());
+                  return isDrawn(item) && (row < 0 || m_health.items().at(row).state != item.state);
+              });
+        m_health.apply(news.changes, news.report.time);
+        m_events.add(news.events);
+        if (isNewsToDraw || news.haveVmsChanged) {
+            m_run->refresh();
+        }
+    }
+    m_summary = news.summary;
+    if (news.recordsTrouble) {
+        m_summary += u' ' + news.recordsTrouble->toString();
+    }
+    setPhase(Phase::Watching);
+    if (news.usage) {
+        m_usage = *news.usage;
+        Q_EMIT usageChanged();
+    }
+    if (isFirst && !subject()) {
+        followSelection();
+    }
+    if (m_health.attentionCount() != attention) {
+        Q_EMIT attentionChanged();
+    }
+}
+
+void CastleMonitor::followWorld()
+{
+    const std::optional<WorldView> &world = m_live->world();
+    if (m_phase == Phase::Paused) {
+        return;
+    }
+    if (!world || !mayLive(*world)) {
+        forget();
+    } else if (!m_watch.isOn() && !(m_begunAt && isSameWorld(*m_begunAt, *world))) {
+        begin();
+    }
+}
+
+void CastleMonitor::followLook(const std::optional<Error> &trouble)
+{
+    if (!trouble) {
+        followWorld();
+    } else if (m_phase != Phase::NotDeployed || trouble->code == ErrorCode::Cancelled) {
+        return;
+    } else if (trouble->code == ErrorCode::Unreachable || trouble->code == ErrorCode::Timeout) {
+        begin(); // machines may answer where their provider does not
+    } else {
+        ended(std::unexpected(*trouble));
+    }
+}
+
+// A machine or host itself; of anything else its workload, if it has just one.
+void CastleMonitor::followSelection()
+{
+    const QString path = m_selection->current();
+    const auto kind = itemKindAt(path);
+    const HealthKind wanted = kind == ItemKind::Machine ? HealthKind::Machine
+        : kind == ItemKind::Host                        ? HealthKind::Host
+                                                        : HealthKind::Workload;
+    QStringList ids;
+    for (const HealthItem &item : m_health.items()) {
+        if (item.kind == wanted && !path.isEmpty() && item.items.value(0) == path) {
+            ids.append(item.id());
+        }
+    }
+    setSubject(ids.size() == 1 ? ids.first() : QString());
+}
+
+void CastleMonitor::begin()
+{
+    m_begunAt = m_live->world();
+    const auto site = m_run->livingSite();
+    if (!site) {
+        ended(std::unexpected(site.error()));
+        return;
+    }
+    m_shared = std::make_shared<Shared>(); // the watch before may still be ending
+    m_shared->pace->pulse = m_isActive ? WatchPace::kInFront : WatchPace::kBehind;
+    const TellNews relay
+        = m_watch.relay<HealthNews>([this](const HealthNews &news) { take(news); });
+    m_watch.start<void>(
+        [site, shared = m_shared, relay](const std::stop_token &stop) {
+            return watchCastle(*site, {shared, &shared->lookout}, shared->pace, relay, stop);
+        },
+        [this](const Result<void> &outcome) { ended(outcome); });
+    setPhase(Phase::Looking);
+}
+
+void CastleMonitor::ended(const Result<void> &outcome)
+{
+    const auto begunAt = m_begunAt;
+    forget();
+    m_begunAt = begunAt;
+    if (!outcome) {
+        m_summary = outcome.error().toString();
+        setPhase(Phase::Failed);
+    }
+}
+
+void CastleMonitor::halt(Phase phase)
+{
+    m_watch.abandon();
+    setPhase(phase);
+}
+
+void CastleMonitor::forget()
+{
+    m_begunAt.reset();
+    m_health.reset({}, {});
+    m_events.reset({});
+    m_usage.clear();
+    halt(m_phase == Phase::Paused ? Phase::Paused : Phase::NotDeployed);
+    setSubject({});
+    Q_EMIT usageChanged();
+}
+
+void CastleMonitor::setPhase(Phase phase)
+{
+    m_phase = phase;
+    m_run->setWatched(phase == Phase::Watching);
+    Q_EMIT changed();
+}
+
+} // namespace castello

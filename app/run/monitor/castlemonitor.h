@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/run/monitor/eventsmodel.h"
+#include "app/run/monitor/healthmodel.h"
+#include "app/run/sidejob.h"
+#include "backends/engine/health/logreader.h"
+
+namespace castello {
+
+class Selection;
+
+/// Watches the open castle while it lives and no run is on, and holds what it sees for the panels.
+class CastleMonitor : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Phase {
+        NotDeployed,
+        Looking, ///< for the first time, or again after a run
+        Watching,
+        Paused, ///< by a run, which changes things on purpose
+        Failed, ///< it cannot look: see summary()
+    };
+    Q_ENUM(Phase)
+
+    /// All must outlive it.
+    CastleMonitor(RunController *run, LiveState *live, Selection *selection);
+
+    [[nodiscard]] Phase phase() const { return m_phase; }
+    /// Translated: how the castle is, or why that is not known.
+    [[nodiscard]] QString summary() const;
+    [[nodiscard]] HealthModel *health() { return &m_health; }
+    [[nodiscard]] EventsModel *events() { return &m_events; }
+    [[nodiscard]] const UsageHistory &usage() const { return m_usage; }
+
+    /// What commands act on: what was chosen last, in Health or on the canvas.
+    [[nodiscard]] std::optional<HealthItem> subject() const;
+    void setSubject(const QString &id);
+
+    /// Whether the window is in front, where it looks more often.
+    void setActive(bool isActive);
+    /// Also after it has failed.
+    void lookNow();
+    /// As readLog, in `job`; listener and `then` are called here.
+    void startLog(SideJob &job,
+        const LogOrder &order,
+        const LogListener &listener,
+        const std::function<void(Result<void>)> &then);
+
+    /// What the watch tells; without the report's items, which its changes give.
+    void take(const HealthNews &news);
+
+Q_SIGNALS:
+    void changed(); ///< phase, summary, or the time that ages count to
+    void usageChanged();
+    void subjectChanged(); ///< to another one
+    void attentionChanged(); ///< more or fewer items need it than at the look before
+
+private:
+    struct Shared;
+
+    void followWorld();
+    void followLook(const std::optional<Error> &trouble);
+    void followSelection();
+    void begin();
+    void ended(const Result<void> &outcome);
+    void halt(Phase phase);
+    void forget();
+    void setPhase(Phase phase);
+
+    RunController *m_run;
+    LiveState *m_live;
+    Selection *m_selection;
+    HealthModel m_health;
+    EventsModel m_events;
+    UsageHistory m_usage;
+    Phase m_phase = Phase::NotDeployed;
+    QString m_summary;
+    QString m_subject;
+    bool m_isActive = false;
+    std::optional<WorldView> m_begunAt; ///< for the same world it does not begin twice by itself
+    std::shared_ptr<Shared> m_shared;
+    SideJob m_watch;
+};
+
+} // namespace castello

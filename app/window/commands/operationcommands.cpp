@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/window/commands/operationcommands.h"
+
+#include "app/widgets/confirmation.h"
+#include "app/widgets/messagearea.h"
+#include "app/window/actionregistry.h"
+#include "app/workspace.h"
+
+#include <QInputDialog>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kOperationMessage = u"operationMessage"_s;
+
+} // namespace
+
+OperationCommands::OperationCommands(
+    Workspace *workspace, ActionRegistry *actions, MessageArea *messages, QWidget *parent)
+    : QObject(parent)
+    , m_workspace(workspace)
+    , m_messages(messages)
+    , m_parent(parent)
+    , m_job(&workspace->run)
+{
+    using Kind = Operation::Kind;
+    const auto add =
+        [this, actions](Kind kind, const QString &id, const QString &text, const QString &purpose) {
+            m_commands[kind] = actions->add(id, text);
+            describe(m_commands[kind], purpose);
+            connect(m_commands[kind], &QAction::triggered, this, [this, kind] { begin(kind); });
+        };
+    add(Kind::Restart,
+        u"cluster.restart"_s,
+        tr("&Restart…"),
+        tr("Drains and restarts the machine, or begins a rollout of the workload"));
+    add(Kind::Cordon, u"cluster.cordon"_s, tr("&Cordon…"), tr("Keeps new pods off the machine"));
+    add(Kind::Drain,
+        u"cluster.drain"_s,
+        tr("&Drain…"),
+        tr("Cordons the machine and evicts its pods"));
+    add(Kind::Uncordon,
+        u"cluster.uncordon"_s,
+        tr("&Uncordon…"),
+        tr("Lets pods be scheduled on the machine again"));
+    add(Kind::Scale,
+        u"cluster.scale"_s,
+        tr("Sc&ale…"),
+        tr("Sets the replicas of a Deployment or StatefulSet"));
+    connect(&workspace->monitor, &CastleMonitor::changed, this, &OperationCommands::followSubject);
+    connect(&workspace->monitor,
+        &CastleMonitor::subjectChanged,
+        this,
+        &OperationCommands::followSubject);
+    followSubject();
+}
+
+void OperationCommands::whenIdle(const std::function<void()> &next)
+{
+    if (m_performed.isEmpty()) {
+        next();
+        return;
+    }
+    confirm(m_parent,
+        {u"leaveOperation"_s,
+            tr("“%1” is still going on. Close all the same?").arg(m_performed),
+            tr("The machine may stay cordoned or switched off until you do it again."),
+            tr("&Stop and close")},
+        next);
+}
+
+void OperationCommands::followSubject()
+{
+    using Kind = Operation::Kind;
+    const auto subject = m_workspace->monitor.subject();
+    const bool isMachine = subject && subject->kind == HealthKind::Machine;
+    const QString type
+        = subject && subject->kind == HealthKind::Workload ? subject->type : QString();
+    const bool hasReplicas = type == u"Deployment" || type == u"StatefulSet";
+    const QString common = m_workspace->monitor.phase() != CastleMonitor::Phase::Watching
+        ? m_workspace->monitor.summary()
+        : m_job.isOn() ? tr("Wait for the operation that is going on, or stop it")
+                       : QString();
+    const auto need = [&](Kind kind, bool isThere, const QString &what) {
+        setObstacle(m_commands[kind], common.isEmpty() && !isThere ? what : common);
+    };
+    need(Kind::Restart,
+        isMachine || hasReplicas || type == u"DaemonSet",
+        tr("Select a machine or an application, or a workload in Health"));
+    for (const Kind kind : {Kind::Cordon, Kind::Drain, Kind::Uncordon}) {
+        need(kind, isMachine, tr("Select a machine first"));
+    }
+    need(Kind::Scale,
+        hasReplicas,
+        tr("Select an application, or a Deployment or StatefulSet in Health"));
+}
+
+void OperationCommands::begin(Operation::Kind kind)
+{
+    const auto subject = m_workspace->monitor.subject();
+    const auto site = m_workspace->run.livingSite();
+    if (!subject || !end(site.transform([](const JobSite &) { }))) {
+        return;
+    }
+    const Operation operation {
+        kind, subject->kind == HealthKind::Machine ? subject->name : subject->id()};
+    if (kind != Operation::Kind::Scale) {
+        plan(*site, operation);
+        return;
+    }
+    auto *dialog = new QInputDialog(m_parent);
+    dialog->setObjectName(u"replicasQuestion"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Scale"));
+    dialog->setLabelText(tr("&Replicas of %1:").arg(subject->name));
+    dialog->setIntRange(0, 9999);
+    dialog->setIntValue(subject->replicas);
+    connect(dialog, &QInputDialog::intValueSelected, this, [=, this](int replicas) {
+        plan(*site, {kind, operation.target, replicas});
+    });
+    dialog->open();
+}
+
+void OperationCommands::plan(const JobSite &site, const Operation &operation)
+{
+    m_job.abandon();
+    m_job.start<OperationPlan>(
+        [=](const std::stop_token &stop) {
+            return atLivingSite<OperationPlan>(
+                site,
+                [=](const SitePointer &at) { return planOperation(at, operation, stop); },
+                stop);
+        },
+        [=, this](const Result<OperationPlan> &told) {
+            if (!end(told.transform([](const OperationPlan &) { }))) {
+                return;
+            }
+            const QString place = site.place == Place::Lab
+                ? tr("%1, in the lab?").arg(told->title)
+                : tr("%1, in %2?", "operation, castle").arg(told->title, site.castle.name);
+            const QString steps = u"• "_s + told->steps.join(u"\n• "_s);
+            confirm(m_parent,
+                {u"performOperation"_s,
+                    place,
+                    (QStringList {steps} + told->consequences).join(u"\n\n"_s),
+                    m_commands[operation.kind]->text().remove(u'…')},
+                [=, this] { perform(site, operation, *told); });
+        });
+    showProgress(tr("Looking at what would happen…"));
+}
+
+void OperationCommands::perform(
+    const JobSite &site, const Operation &operation, const OperationPlan &agreed)
+{
+    m_job.abandon();
+    m_performed = agreed.title;
+    const auto say = m_job.relay<QString>([this](const QString &text) { showProgress(text); });
+    m_job.start<void>(
+        [=](const std::stop_token &stop) {
+            return atLivingSite<void>(
+                site,
+                [=](const SitePointer &at) {
+                    return performOperation(at, operation, agreed, say, stop);
+                },
+                stop);
+        },
+        [this, title = agreed.title](const Result<void> &done) {
+            if (end(done)) {
+                m_messages->post(
+                    {kOperationMessage, Message::Kind::Success, tr("Done: %1").arg(title), {}});
+            }
+            m_workspace->monitor.lookNow();
+        });
+    showProgress(agreed.title);
+}
+
+void OperationCommands::showProgress(const QString &text)
+{
+    if (std::exchange(m_progress, text) != text) {
+        const MessageAction stop {u"stopOperation"_s, tr("S&top"), [this] { m_job.stop(); }};
+        m_messages->post({kOperationMessage, Message::Kind::Information, text, {stop}});
+    }
+    followSubject();
+}
+
+bool OperationCommands::end(const Result<void> &outcome)
+{
+    const bool wasBegun = !std::exchange(m_performed, {}).isEmpty();
+    m_progress.clear();
+    followSubject();
+    if (outcome || (outcome.error().code == ErrorCode::Cancelled && !wasBegun)) {
+        m_messages->dismiss(kOperationMessage);
+    } else {
+        m_messages->post({kOperationMessage, Message::Kind::Error, outcome.error().toString(), {}});
+    }
+    return outcome.has_value();
+}
+
+} // namespace castello

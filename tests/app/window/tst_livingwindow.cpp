@@ -1,0 +1,249 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// The window beside a castle that lives in a lab: it sees trouble, shows logs and acts.
+#include "app/panels/living/livingtable.h"
+#include "app/panels/living/logview.h"
+#include "app/window/workbench.h"
+#include "tests/support/labend.h"
+#include "tests/support/sample.h"
+#include "tests/support/says.h"
+#include "tests/support/windowstage.h"
+
+#include <QApplication>
+#include <QDesktopServices>
+#include <QDockWidget>
+#include <QFileDialog>
+#include <QInputDialog>
+#include <QLabel>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QTcpSocket>
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+using Phase = CastleMonitor::Phase;
+
+namespace {
+
+constexpr int kLong = 120'000;
+
+} // namespace
+
+class TestLivingWindow : public QObject
+{
+    Q_OBJECT
+    std::optional<test::WindowStage> m_stage;
+    QString m_file;
+    QUrl m_opened;
+
+    template <class T>
+    [[nodiscard]] T *find(const char *name) const
+    {
+        return m_stage->window->findChild<T *>(QLatin1StringView(name));
+    }
+    [[nodiscard]] Workspace &workspace() const { return *m_stage->window->workspace(); }
+    [[nodiscard]] CastleMonitor &monitor() const { return workspace().monitor; }
+    [[nodiscard]] QAction *command(const char *id) const
+    {
+        return m_stage->window->actionRegistry()->action(QLatin1StringView(id));
+    }
+    [[nodiscard]] HealthItem item(const QString &id) const
+    {
+        return monitor().health()->items().value(monitor().health()->rowOf(id));
+    }
+    [[nodiscard]] QString message(const char *id) const
+    {
+        QString text;
+        for (const QLabel *label :
+            find<QWidget>(id) ? find<QWidget>(id)->findChildren<QLabel *>() : QList<QLabel *>()) {
+            text += label->text();
+        }
+        return text;
+    }
+
+    /// Waits for the question, whose explanation has these words, and agrees.
+    void agree(const char *button, const QString &words)
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>(button), kLong);
+        CASTELLO_SAYS(
+            qobject_cast<QMessageBox *>(find<QPushButton>(button)->window())->informativeText(),
+            words);
+        QTest::mouseClick(find<QPushButton>(button), Qt::LeftButton);
+        QTRY_VERIFY(!find<QPushButton>(button));
+    }
+
+    static void mishap(const QString &kind, const QString &subject = {})
+    {
+        QVERIFY(test::await(
+            test::await(connectToLab(labFolder(), {})).value().addMishap(kind, subject, {})));
+    }
+
+    void runToItsEnd(Plan::Purpose purpose)
+    {
+        RunController &run = workspace().run;
+        run.makePlan(purpose);
+        QTRY_VERIFY_WITH_TIMEOUT(!run.isBusy(), kLong);
+        run.carryOut();
+        QTRY_COMPARE_WITH_TIMEOUT(monitor().phase(), Phase::Paused, kLong);
+        QVERIFY(!command("cluster.restart")->isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(monitor().phase() != Phase::Paused, kLong);
+    }
+
+public Q_SLOTS:
+    void browse(const QUrl &address) { m_opened = address; }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QDesktopServices::setUrlHandler(u"http"_s, this, "browse");
+        m_stage.emplace();
+        m_file = m_stage->open(test::sampleCastleText()
+                                   .replace("count: 3", "count: 1")
+                                   .replace("replicas: 3", "replicas: 1")
+            + "apps: {blog: {image: ghcr.io/tazlab/blog:1.4}}\n");
+        workspace().run.setSpeed(60);
+        runToItsEnd(Plan::Purpose::Deploy);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            find<QPushButton>("healthState")->text() + monitor().summary().left(10),
+            u"HealthyEverything"_s,
+            kLong);
+    }
+
+    void cleanupTestCase()
+    {
+        QDesktopServices::unsetUrlHandler(u"http"_s);
+        m_stage->window.reset();
+        test::endLab();
+    }
+
+    void leadsFromTroubleToItsLog()
+    {
+        mishap(u"crashing-image"_s, u"blog"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            item(u"deployment/blog/blog"_s).reason, u"CrashLoopBackOff"_s, kLong);
+        CASTELLO_SAYS(find<QPushButton>("healthState")->text(), u"attention");
+        QTest::mouseClick(find<QPushButton>("healthState"), Qt::LeftButton);
+        QCOMPARE(QApplication::focusWidget(), find<QWidget>("healthTable"));
+        CASTELLO_SAYS(find<RowDetails>("healthDetails")->toPlainText(), u"Remedy:");
+        command("cluster.log")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            find<LogView>("logText")->toPlainText().contains(u"told to crash"), kLong);
+
+        find<QPushButton>("logSave")->click();
+        const QString path = m_stage->home.filePath(u"blog.log"_s);
+        Q_EMIT find<QFileDialog>("logDialog")->fileSelected(path);
+        find<QFileDialog>("logDialog")->close();
+        QVERIFY(test::contentOf(path).contains("told to crash"));
+        QVERIFY(!(QFile::permissions(path) & QFile::ReadOther));
+        mishap(u"none"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(monitor().health()->attentionCount(), 0, kLong);
+    }
+
+    void followsALogUntilItsPanelIsClosed()
+    {
+        const auto *view = find<LogView>("logText");
+        monitor().setSubject(u"service/worker-1/kubelet"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(view->blockCount() > 1, kLong);
+        const int lines = view->blockCount();
+        QTRY_VERIFY_WITH_TIMEOUT(view->blockCount() > lines, kLong);
+        find<QDockWidget>("logs")->close();
+        QCOMPARE(view->keptText(), QString());
+    }
+
+    void asksBeforeItActs()
+    {
+        workspace().selection.select(u"groups.worker.machines.worker-1"_s);
+        QVERIFY(!command("cluster.scale")->isEnabled());
+        command("cluster.cordon")->trigger();
+        agree("performOperation", u"until you uncordon it"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            item(u"machine/worker-1"_s).reason, u"SchedulingDisabled"_s, kLong);
+        QTRY_VERIFY_WITH_TIMEOUT(command("cluster.uncordon")->isEnabled(), kLong);
+        command("cluster.uncordon")->trigger();
+        agree("performOperation", u"Uncordon worker-1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(message("operationMessage"), u"Done: Uncordon worker-1"_s, kLong);
+
+        workspace().selection.select(u"apps.blog"_s);
+        QVERIFY(!command("cluster.drain")->isEnabled());
+        command("cluster.scale")->trigger();
+        find<QInputDialog>("replicasQuestion")->setIntValue(2);
+        find<QInputDialog>("replicasQuestion")->accept();
+        agree("performOperation", u"from 1 to 2"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(message("operationMessage").startsWith(u"Done: Scale"), kLong);
+    }
+
+    void forwardsAPortUntilItIsStopped()
+    {
+        command("cluster.open")->trigger();
+        agree("forwardPort", u"every user"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_opened.host(), u"127.0.0.1"_s, kLong);
+        CASTELLO_SAYS(message("forwardMessage"), m_opened.toString());
+        const auto page = [this] {
+            QTcpSocket browser;
+            browser.connectToHost(m_opened.host(), quint16(m_opened.port()));
+            browser.write("GET / HTTP/1.1\r\n\r\n");
+            (void)QTest::qWaitFor(
+                [&browser] { return browser.state() == QAbstractSocket::UnconnectedState; }, kLong);
+            return browser.bytesAvailable() > 0 ? browser.readAll() : QByteArray();
+        };
+        QVERIFY(page().contains("blog-"));
+        command("cluster.stopForwarding")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(page().isEmpty(), kLong);
+    }
+
+    void opensAShellInTheOwnTerminal()
+    {
+        const QString terminal = m_stage->home.filePath(u"terminal"_s);
+        QVERIFY(
+            test::writeFile(terminal, "#!/bin/sh\nshift\necho hostname | \"$@\" >\"$0.out\"\n"));
+        QVERIFY(QFile::setPermissions(terminal, QFile::ReadOwner | QFile::ExeOwner));
+        qputenv("TERMINAL", terminal.toUtf8());
+        command("cluster.shell")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(test::contentOf(terminal + u".out"_s).startsWith("blog-"), kLong);
+    }
+
+    void asksBeforeItLeavesARestart()
+    {
+        workspace().selection.select(u"groups.worker.machines.worker-1"_s);
+        command("cluster.restart")->trigger();
+        agree("performOperation", u"While it is away"_s);
+        m_stage->window->close();
+        QVERIFY(find<QPushButton>("leaveOperation"));
+        find<QMessageBox>("leaveOperationQuestion")->reject();
+        QTRY_COMPARE_WITH_TIMEOUT(message("operationMessage"), u"Done: Restart worker-1"_s, kLong);
+    }
+
+    void remembersOverARestartOfItsOwn()
+    {
+        QVERIFY(m_stage->restart());
+        QTRY_COMPARE_WITH_TIMEOUT(monitor().phase(), Phase::Watching, kLong);
+        QStringList messages;
+        for (int row = 0; row < monitor().events()->rowCount(); ++row) {
+            messages << monitor().events()->at(row).message;
+        }
+        QVERIFY(messages.contains(u"Cordon worker-1"_s));
+        QVERIFY(monitor().usage().contains(u"machine/worker-1"_s));
+    }
+
+    void showsNothingOfOneCastleInAnother()
+    {
+        workspace().session.start(test::sampleCastleText().replace("name: tazlab", "name: other"));
+        QCOMPARE(monitor().health()->rowCount() + monitor().events()->rowCount()
+                + monitor().usage().size(),
+            0);
+        QVERIFY(find<QPushButton>("healthState")->isHidden());
+        QVERIFY(m_stage->window->openFile(m_file));
+        QTRY_COMPARE_WITH_TIMEOUT(monitor().phase(), Phase::Watching, kLong);
+    }
+
+    void endsWithTheCastle()
+    {
+        workspace().run.setSpeed(60);
+        runToItsEnd(Plan::Purpose::Destroy);
+        QTRY_COMPARE_WITH_TIMEOUT(monitor().phase(), Phase::NotDeployed, kLong);
+        QCOMPARE(monitor().health()->rowCount(), 0);
+    }
+};
+
+QTEST_MAIN(TestLivingWindow)
+#include "tst_livingwindow.moc"
