@@ -13,6 +13,11 @@ namespace castello {
 /// The open castle and all that goes with it: made once a window, handed to every panel.
 struct Workspace
 {
+    Workspace()
+    {
+        QObject::connect(&session, &DocumentSession::replaced, &selection, &Selection::clear);
+    }
+
     DocumentSession session;
     Selection selection;
     LiveState live;

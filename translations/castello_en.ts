@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>AttentionChip</name>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <translation>
+            <numerusform>%n needs attention</numerusform>
+            <numerusform>%n need attention</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>Castle</source>
@@ -25,11 +35,11 @@
         </translation>
     </message>
     <message>
-        <source>One machine less in %1</source>
+        <source>Remove a machine from %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>One machine more in %1</source>
+        <source>Add a machine to %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -40,23 +50,11 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drag a host from the palette to here, then control planes and workers onto it. With the keyboard: choose a tile and press Enter.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Or open the sample castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open the sample castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>This text cannot be read as a castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The problems say where it is wrong. Once that is corrected in the text, the castle is drawn here.</source>
+        <source>Problems shows what is wrong. Fix it in the text, and the castle is drawn here.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -64,7 +62,31 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Connect to your %1</source>
+        <source>Begin in one of these ways, or click the tiles of the palette.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One host, three control planes, two workers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Small cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connects to your server and draws its hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>From my %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Six machines with Longhorn and Flux, ready to rehearse</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sample</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -135,7 +157,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Follows the log that tells most about what is selected</source>
+        <source>Follows the most relevant log of the selection</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -167,7 +189,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Lon&amp;ghorn&apos;s page…</source>
+        <source>Lon&amp;ghorn UI…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -243,7 +265,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 leads to %2.</source>
+        <source>%1 forwards to %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -298,7 +320,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Counts the group of the selected item up</source>
+        <source>Adds a machine to the selected group</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -306,7 +328,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Counts the group of the selected item down</source>
+        <source>Removes a machine from the selected group</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -330,7 +352,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Gives the selected item another name</source>
+        <source>Renames the selected item</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -338,7 +360,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Takes the selected items out of the castle</source>
+        <source>Removes the selected items from the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -362,7 +384,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Adds another one like each of the selected items</source>
+        <source>Duplicates the selected items</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -432,11 +454,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::CastleMonitor</name>
     <message>
-        <source>Looking into the castle…</source>
+        <source>Checking the castle…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not watched while a run is on.</source>
+        <source>Not monitored during a run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not watched while the castle has errors.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -466,7 +492,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::ChoiceField</name>
     <message>
-        <source>different</source>
+        <source>mixed</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -556,10 +582,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Type a few letters of any command</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Search for a command</source>
         <translation type="unfinished"></translation>
     </message>
@@ -568,7 +590,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No command fits “%1”. Try fewer letters.</source>
+        <source>No command matches “%1”. Try fewer letters.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find a command, a machine, an application or a setting</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -605,19 +631,19 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>These machines and everything on them go for good. They are simulated ones.</source>
+        <source>These simulated machines and everything on them are permanently deleted.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>These machines and everything on them go for good. Nothing brings the data back.</source>
+        <source>These machines and everything on them are permanently deleted. The data cannot be recovered.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The drawing, the secrets and what is in Git stay: the castle can rise again.</source>
+        <source>The drawing, the secrets and what is in Git stay: you can deploy again.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Type the castle&apos;s &amp;name, %1, to go ahead:</source>
+        <source>Type the castle&apos;s &amp;name, %1, to confirm:</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -641,7 +667,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the lab: a rehearsal on this computer</source>
+        <source>the lab: machines and Git are simulated, and nothing leaves this computer</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -668,6 +694,13 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
             <numerusform>no answer within %n second</numerusform>
             <numerusform>no answer within %n seconds</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>castello::DesktopNotifier</name>
+    <message>
+        <source>Show</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -701,7 +734,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The machine cannot set its clock, and without the time it joins nobody.</source>
+        <source>The machine cannot sync its clock, so it cannot join the cluster.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -741,7 +774,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The VM runs, and Talos is not heard at its planned address.</source>
+        <source>The VM is running, but Talos does not answer at its planned address.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -757,7 +790,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Pods may not leave: a disruption budget asks for more of them than run elsewhere.</source>
+        <source>Pods cannot be evicted: a disruption budget needs more of them than run elsewhere.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -765,7 +798,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The machine does not end: something on it is still being unmounted.</source>
+        <source>The machine does not shut down: something is still being unmounted.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -777,11 +810,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux did not get it done in time.</source>
+        <source>Flux did not reconcile in time.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The last words of the step are Flux&apos;s own. Often something outside is missing: an image, a name on the web that leads to the castle, an address to give away.</source>
+        <source>The step&apos;s last message is from Flux. Often something external is missing: an image, a DNS name that points to the castle, a free address.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -801,7 +834,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open the VM&apos;s console. Talos shows no address or another one: its network or VLAN leads elsewhere. It starts over and over: the processor type is too old for it.</source>
+        <source>Open the VM&apos;s console. If Talos shows no address or a different one, its network or VLAN is wrong. If it keeps rebooting, the CPU type is too old.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -813,7 +846,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>See what the step said, and the VM&apos;s console.</source>
+        <source>Check the step&apos;s messages and the VM&apos;s console.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -845,7 +878,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Its own last words are shown; look first at the castle&apos;s patches, sysctls and memory.</source>
+        <source>Its last messages are shown; check the castle&apos;s patches, sysctls and memory first.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -909,7 +942,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The log of its previous run (“castello logs --previous”) says why; mend its settings or its image.</source>
+        <source>The log of its previous run (“castello logs --previous”) says why; fix its settings or its image.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -953,11 +986,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What stands in Git cannot be applied.</source>
+        <source>What is in Git cannot be applied.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
+        <source>Fix the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -965,7 +998,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend the workload that the message names, then run “castello flux reconcile”.</source>
+        <source>Fix the workload that the message names, then run “castello flux reconcile”.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1061,6 +1094,88 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::DrillModel</name>
+    <message>
+        <source>What</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Over time</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::DrillPanel</name>
+    <message>
+        <source>Deploy to the lab; then cut a host&apos;s power or crash a machine here, and see what the cluster makes of it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Report of the drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cut a host&apos;s power</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Crash a machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill a machine&apos;s disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renumber by DHCP</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What is up during the drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Quorum, replicas and applications are shown here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Host or machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The report follows when everything is up again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The drill was not carried out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drills</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab breaks something and repairs it after a while. Nothing real is touched.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They run in the lab only: choose it as the provider, and deploy there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::Engine</name>
     <message>
         <source>a VM that the token may not see</source>
@@ -1115,7 +1230,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::EventsPanel</name>
     <message>
-        <source>What its provider, Talos, Kubernetes, Flux and Longhorn did is listed here for a week.</source>
+        <source>Events from the provider, Talos, Kubernetes, Flux and Longhorn are kept for a week.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1135,7 +1250,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No such event is known of the last week.</source>
+        <source>No matching events in the last week.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1226,10 +1341,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Save the changes to “%1”?</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1298,7 +1409,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” was changed by another program, and here too. Which one counts?</source>
+        <source>“%1” was changed by another program, and here too. Keep which?</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1381,7 +1492,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Shows this file with the real keys, after a question</source>
+        <source>Shows this file with the real keys, after you confirm</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1421,7 +1532,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>goes away</source>
+        <source>removed</source>
         <comment>a file</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -1437,11 +1548,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Previous hit</source>
+        <source>Previous match</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Next hit</source>
+        <source>Next match</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1498,11 +1609,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::FluxCommands</name>
     <message>
-        <source>Brings the selected part, or everything, to what stands in the workloads repository</source>
+        <source>Reconciles the selected part, or everything, with the workloads repository</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux keeps off the selected part, or off everything, whatever changes</source>
+        <source>Suspends reconciliation of the selected part, or of everything</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1510,7 +1621,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux brings about nothing yet: deploy first</source>
+        <source>Flux manages nothing yet: deploy first</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1518,15 +1629,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>As in Git: %1</source>
+        <source>Reconciled: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux leaves alone: %1</source>
+        <source>Suspended: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux goes on with: %1</source>
+        <source>Resumed: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1542,7 +1653,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Shows how the selected part, or everything that Flux brings about, differs from the workloads repository; changes nothing</source>
+        <source>Shows how the selected part, or everything Flux manages, differs from the workloads repository; changes nothing</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1551,7 +1662,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>As in Git, as far as it was compared:
+        <source>In sync with Git, as far as compared:
 %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1568,7 +1679,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Ends the suspension of the selected part, or of everything</source>
+        <source>Resumes the selected part, or everything</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1595,7 +1706,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The control planes are there already; change how many they are</source>
+        <source>Control planes already exist; change their count</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -1669,7 +1780,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>That is no network; end the connection on one</source>
+        <source>That is not a network; end the connection on one</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1705,7 +1816,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Only machines live on a host</source>
+        <source>Only machines go on a host</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1766,6 +1877,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Add monitoring</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Add a small cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Git</name>
@@ -1821,7 +1936,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose a row to read about it and to act on it.</source>
+        <source>Select a row for details and actions.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1829,7 +1944,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>First seen so: %1</source>
+        <source>First seen: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1844,7 +1959,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Without it: %1.</source>
+        <source>Default: %1.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1883,7 +1998,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>on now</source>
+        <source>active</source>
         <comment>outcome of a run</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -1920,18 +2035,23 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Time taken</source>
+        <source>Duration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>verification failed</source>
+        <comment>outcome of a run</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>castello::HistoryPanel</name>
     <message>
-        <source>The newest run did not come to its end</source>
+        <source>The last run did not finish</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Resume looks at what is there, shows what is left, asks, and goes on.</source>
+        <source>Resume checks the state, shows what is left, asks, and continues.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1954,7 +2074,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::Http</name>
     <message>
-        <source>%1 sends us in a circle; try again later.</source>
+        <source>%1 redirects in a loop; try again later.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2355,7 +2475,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Passed by</source>
+        <source>Skipped</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2604,7 +2724,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This is how the castle comes of your cluster. Nothing is saved or deployed yet; look at what was assumed and left out.</source>
+        <source>This castle was imported from your cluster. Nothing is saved or deployed yet; review what was assumed and left out.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2667,7 +2787,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Adds another one like %1</source>
+        <source>Duplicates %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2676,6 +2796,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Shows it in the provider&apos;s own web interface, in the browser</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2804,11 +2936,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::LifetimeNotice</name>
     <message>
-        <source>%1 was to live until %2. Its time is over.</source>
+        <source>%1 expired on %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is to live until %2.</source>
+        <source>%1 expires on %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2816,15 +2948,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Let it live on</source>
+        <source>Extend &amp;lifetime</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Let the castle live on</source>
+        <source>Extend the lifetime</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 may live for %2 now. Save it, so that whoever looks at the file knows.</source>
+        <source>The lifetime of %1 is now %2. Save it, so that the file says so too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2847,7 +2979,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>different</source>
+        <source>mixed</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2866,7 +2998,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castello cannot look into the castle</source>
+        <source>Castello cannot query the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2925,7 +3057,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A code of the second factor is asked for later</source>
+        <source>A two-factor code is requested later</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2937,7 +3069,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A code of the second factor is asked for when it is needed and never kept.</source>
+        <source>A two-factor code is requested when needed and never stored.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2972,7 +3104,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Whose log</source>
+        <source>Source</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -2984,7 +3116,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The log broke off, and is asked for again: %1</source>
+        <source>The log was interrupted; reconnecting: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3016,6 +3148,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>%1 cannot be written: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log was not saved</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3160,11 +3296,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The last rehearsal of this castle did not come to its end. Resume shows what is left to do for the castle as it is drawn now, asks, and does it.</source>
+        <source>The last rehearsal of this castle did not finish. Resume shows what is left to do for the castle as it is now, asks, and does it.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The last run of this castle at its providers did not come to its end. Resume shows what is left to do for the castle as it is drawn now, asks, and does it.</source>
+        <source>The last run of this castle at its providers did not finish. Resume shows what is left to do for the castle as it is now, asks, and does it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3178,7 +3318,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::MessageBar</name>
     <message>
-        <source>Put this message away</source>
+        <source>Dismiss this message</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::NowBox</name>
+    <message>
+        <source>Now</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3189,7 +3336,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Trust the server&apos;s own authorit&amp;y from now on</source>
+        <source>Trust the server&apos;s certificate authorit&amp;y</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3233,7 +3380,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1, not online</source>
+        <source>%1, offline</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -3274,7 +3421,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drains and restarts the machine, or begins a rollout of the workload</source>
+        <source>Drains and restarts the machine, or restarts the workload&apos;s pods</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3310,7 +3457,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” is still going on. Close all the same?</source>
+        <source>“%1” is still running. Close anyway?</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3322,7 +3469,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Wait for the operation that is going on, or stop it</source>
+        <source>Wait for the current operation, or stop it</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3355,7 +3502,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Looking at what would happen…</source>
+        <source>Checking the impact…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3416,13 +3563,13 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::PaletteTile</name>
     <message>
         <source>%1
-Drag it onto the canvas, or press Enter.</source>
+%2</source>
+        <comment>what it is, and why it cannot be added</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>%1
-%2</source>
-        <comment>what it is, and why it cannot be added</comment>
+Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3522,7 +3669,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The castle or the world has changed since. It is shown, but cannot be run.</source>
+        <source>The castle or the cluster has changed since. It is shown, but cannot be run.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3550,10 +3697,6 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Asks for the castle&apos;s name, then carries out this plan</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Asks, then carries out this plan</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3562,7 +3705,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Looking at what exists and comparing it with the castle. Nothing is changed.</source>
+        <source>Comparing the current state with the castle. Nothing is changed.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3660,10 +3803,10 @@ Drag it onto the canvas, or press Enter.</source>
 <context>
     <name>castello::PlanRunner</name>
     <message numerus="yes">
-        <source>given up after %n minute(s); look at the machine, then run again to go on from here</source>
+        <source>timed out after %n minute(s); check the machine, then run again to resume</source>
         <translation>
-            <numerusform>given up after %n minute; look at the machine, then run again to go on from here</numerusform>
-            <numerusform>given up after %n minutes; look at the machine, then run again to go on from here</numerusform>
+            <numerusform>timed out after %n minute; check the machine, then run again to resume</numerusform>
+            <numerusform>timed out after %n minutes; check the machine, then run again to resume</numerusform>
         </translation>
     </message>
     <message>
@@ -3694,7 +3837,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No changes: the world is as the castle says.</source>
+        <source>No changes: everything is up to date.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3822,7 +3965,7 @@ Drag it onto the canvas, or press Enter.</source>
 <context>
     <name>castello::ProblemsPanel</name>
     <message>
-        <source>Show errors: they stand in the way of a deploy</source>
+        <source>Show errors: they block a deploy</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3830,7 +3973,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Fix &amp;all that can be</source>
+        <source>Fix &amp;all</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -3913,23 +4056,19 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Looking at the server&apos;s certificate…</source>
+        <source>Checking the server&apos;s certificate…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Asking what the server has…</source>
+        <source>Querying the server…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Keeping the credentials…</source>
+        <source>Saving the credentials…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>This is not an address; write it like 192.168.1.10 or https://pve.lan:8006</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Credentials of another server</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -3970,11 +4109,11 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castello ended before a castle that was never saved could be. This is how it stood at %1.</source>
+        <source>Castello quit before a new castle was saved. This is its state at %1.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castello ended before the changes to “%1” were saved. This is what was changed until %2.</source>
+        <source>Castello quit before the changes to “%1” were saved. These are the changes up to %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4400,7 +4539,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Shows everything that is wrong or doubtful in the castle</source>
+        <source>Shows all errors and warnings in the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4416,7 +4555,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Plans, asks, and makes the world as the castle is drawn</source>
+        <source>Plans, asks, and deploys the castle as drawn</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4424,7 +4563,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Plans, asks, and takes away every machine of this castle</source>
+        <source>Plans, asks, and destroys every machine of this castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4440,15 +4579,15 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Plans what is left of a run that did not come to its end, and carries it out</source>
+        <source>Plans what is left of an unfinished run, and carries it out</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Look at the world again</source>
+        <source>Refres&amp;h</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Asks the provider how the machines stand</source>
+        <source>Asks the provider for the machines&apos; state</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4456,7 +4595,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The text is no castle now: correct it first</source>
+        <source>The text is not a valid castle: fix it first</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -4511,7 +4650,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose the lab as the place first</source>
+        <source>Choose the lab as provider first</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4519,7 +4658,7 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Shall the lab be emptied?</source>
+        <source>Reset the lab?</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4547,15 +4686,23 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Starts no more steps until the run goes on; what has begun is let finish</source>
+        <source>Starts no new steps until you continue; running steps finish</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Go &amp;on with the run</source>
+        <source>C&amp;ontinue the run</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castello is at work. What do you want to do?</source>
+        <source>Replace the earlier rehearsal?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its simulated machines have the addresses that “%1” needs. Replacing removes every rehearsal from the lab, then deploys. Castle files and real hardware are not touched.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Replace and deploy</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4566,10 +4713,10 @@ Drag it onto the canvas, or press Enter.</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>%n thing(s) stand in the way of this castle; nothing was done. See Problems.</source>
+        <source>%n problem(s) block this castle; nothing was done. See Problems.</source>
         <translation>
-            <numerusform>%n thing stands in the way of this castle; nothing was done. See Problems.</numerusform>
-            <numerusform>%n things stand in the way of this castle; nothing was done. See Problems.</numerusform>
+            <numerusform>%n problem blocks this castle; nothing was done. See Problems.</numerusform>
+            <numerusform>%n problems block this castle; nothing was done. See Problems.</numerusform>
         </translation>
     </message>
     <message>
@@ -4655,11 +4802,11 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The deploy of %1 did not succeed.</source>
+        <source>Deploying %1 failed.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The destruction of %1 did not succeed.</source>
+        <source>Destroying %1 failed.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4702,7 +4849,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What the chosen step said</source>
+        <source>Selected step&apos;s messages</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4747,15 +4894,15 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>In the lab&apos;s time, which goes %1 times faster than life</source>
+        <source>In lab time, which runs %1 times faster than real time</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The last run of %1 did not come to its end</source>
+        <source>The last run of %1 did not finish</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What was done stays done. Resume looks at what is there, shows what is left, asks, and goes on from there.</source>
+        <source>Completed steps are kept. Resume checks the state, shows what is left, asks, and continues.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4788,11 +4935,11 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What has begun is let finish, nothing new starts until it goes on</source>
+        <source>Running steps finish; no new ones start until you continue</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Go &amp;on</source>
+        <source>C&amp;ontinue</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4804,7 +4951,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Pausing: what has begun is let finish…</source>
+        <source>Pausing: running steps are finishing…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4815,7 +4962,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose a machine or a step to read what it said</source>
+        <source>Select a machine or a step to see its messages</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4826,7 +4973,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Look</source>
+        <source>Ch&amp;eck server</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4838,7 +4985,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Looks at the server&apos;s certificate; nothing secret is sent</source>
+        <source>Checks the server&apos;s certificate; nothing secret is sent</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4854,7 +5001,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The certificate was made out for %1, not for %2. That is common when a server is called by its address.</source>
+        <source>The certificate was issued for %1, not for %2. That is common when a server is reached by IP address.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4886,7 +5033,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>It signs its certificate itself, as Proxmox does, so this computer cannot tell. Nothing secret was sent yet.</source>
+        <source>Its certificate is self-signed, as usual for Proxmox, so it cannot be verified. Nothing secret was sent yet.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4913,7 +5060,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>As the system</source>
+        <source>System default</source>
         <comment>language</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -4926,7 +5073,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>As the system</source>
+        <source>System default</source>
         <comment>light or dark</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -4969,7 +5116,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>× life</source>
+        <source>× real time</source>
         <comment>speed of the lab</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -4983,7 +5130,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Put unsaved &amp;work aside every</source>
+        <source>Autosa&amp;ve every</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -4991,15 +5138,27 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Back to &amp;defaults</source>
+        <source>Restore &amp;defaults</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Some commands share a shortcut; only one of them will hear it.</source>
+        <source>Some commands share a shortcut; it triggers only one of them.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>F2 on a command records its keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Scrolls; with Ctrl it zooms</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Zooms; with Ctrl it scrolls</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Mouse wheel</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5037,7 +5196,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Keeps what the cluster&apos;s etcd holds beside the castle, encrypted for its operators. After a loss “castello recover” brings it back, on the command line</source>
+        <source>Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, restore it with “castello recover” on the command line</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5057,7 +5216,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What etcd holds is kept in %1 (%2).</source>
+        <source>etcd snapshot saved to %1 (%2).</source>
         <comment>file, size</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -5092,7 +5251,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>not looked at yet</source>
+        <source>not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5114,7 +5273,7 @@ After: %2</source>
         </translation>
     </message>
     <message>
-        <source>looking…</source>
+        <source>refreshing…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5192,7 +5351,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Send the machine config to %1</source>
+        <source>Apply the machine config to %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5224,7 +5383,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Take %1 out of etcd</source>
+        <source>Remove %1 from etcd</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5240,7 +5399,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Take the ISO out of VM %1</source>
+        <source>Eject the ISO from VM %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5260,7 +5419,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Bring the workloads of %1 into Git</source>
+        <source>Push the workloads of %1 to Git</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5268,15 +5427,15 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Have Flux read the workloads of %1</source>
+        <source>Sync Flux with the workloads of %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Wait for Flux to bring up %1</source>
+        <source>Wait for Flux to reconcile %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Keep the certificates of %1</source>
+        <source>Save the certificates of %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5300,7 +5459,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Write the versions of Git into the file of %1</source>
+        <source>Copy the versions from Git into the file of %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5637,7 +5796,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>That looks like a secret; secrets never stand in a castle file</source>
+        <source>That looks like a secret; secrets never go in a castle file</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5894,7 +6053,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the castle does not ask for it any more</source>
+        <source>removed from the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5926,7 +6085,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a volume that has all of them there is lost. Take fewer away at a time, and wait until Longhorn has copied</source>
+        <source>%1 machines that may hold data are removed in one run, and Longhorn keeps %2 replicas: a volume with all of them there is lost. Remove fewer at a time, and wait until Longhorn has rebuilt</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6053,7 +6212,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Take the usual type</source>
+        <source>Use the default type</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6207,7 +6366,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” has no version, and may be another image at the next birth</source>
+        <source>“%1” has no version, and may be another image at the next deploy</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6263,7 +6422,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” is no name on the web</source>
+        <source>“%1” is not a valid host name</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6271,15 +6430,15 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 leads to “%2” already</source>
+        <source>%1 already routes to “%2”</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Give each application a name of its own on the web.</source>
+        <source>Give each application its own host name.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing leads people to %1: the castle has no ingress</source>
+        <source>No ingress serves %1: the castle has none</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6295,7 +6454,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 cannot be the IPv6 half of %2</source>
+        <source>%1 cannot be the IPv6 subnet of %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6303,7 +6462,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The gateway %1 is not in the network&apos;s IPv6 half</source>
+        <source>The gateway %1 is not in the network&apos;s IPv6 subnet</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6363,7 +6522,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This remote is an example; write your repository&apos;s</source>
+        <source>This remote is an example; enter the address of your own repository</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6467,7 +6626,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Without kube-proxy nothing leads services to their pods: flannel does not</source>
+        <source>Without kube-proxy nothing routes services to their pods: flannel does not</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6506,18 +6665,18 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>%n control planes bear no more failures than one fewer; take an odd number</source>
+        <source>%n control planes tolerate no more failures than one fewer; use an odd number</source>
         <translation>
-            <numerusform>%n control plane bears no more failures than one fewer; take an odd number</numerusform>
-            <numerusform>%n control planes bear no more failures than one fewer; take an odd number</numerusform>
+            <numerusform>%n control plane tolerates no more failures than one fewer; use an odd number</numerusform>
+            <numerusform>%n control planes tolerate no more failures than one fewer; use an odd number</numerusform>
         </translation>
     </message>
     <message>
-        <source>etcd works while more than half of its members do: %1 of %2 must live.</source>
+        <source>etcd needs a majority of its members: %1 of %2 must be up.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>All control planes live on %1; when it is gone, so is the cluster</source>
+        <source>All control planes are on %1; if it fails, so does the cluster</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -6528,7 +6687,7 @@ After: %2</source>
         </translation>
     </message>
     <message>
-        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
+        <source>“%1” has no host; name one, for example [home/%2]</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7023,7 +7182,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux brings about nothing on this cluster; deploy the castle first</source>
+        <source>Flux manages nothing on this cluster; deploy the castle first</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7039,7 +7198,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>rests: somebody told Flux to leave it as it is</source>
+        <source>Suspended</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7051,7 +7210,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux could not be looked at: %1</source>
+        <source>Flux could not be checked: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7064,7 +7223,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1; wait until that run is over. If that computer is gone, its word counts until %2</source>
+        <source>%1; wait until that run is over. If that computer is gone, its lock holds until %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7205,7 +7364,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>etcd to be well on %1</source>
+        <source>etcd to be healthy on %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7221,7 +7380,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux was told to leave the repository unread; “castello flux resume” lets it read again</source>
+        <source>Flux&apos;s Git source is suspended; “castello flux resume” resumes it</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7253,7 +7412,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 needs %2, which Flux was told to leave as it is; “castello flux resume” lets it go on</source>
+        <source>%1 needs %2, which is suspended; “castello flux resume” resumes it</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7339,7 +7498,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the machine to say how it is</source>
+        <source>the machine to report its state</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7351,7 +7510,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 pods to leave</source>
+        <source>%1 pods to be evicted</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7534,7 +7693,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the run ended well, yet the world is not as the castle says; see the plan above and deploy again</source>
+        <source>the run finished, but the cluster does not match the castle; see the plan above and deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8421,7 +8580,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>is as the castle says</source>
+        <source>is up to date</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -8464,7 +8623,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>is gone</source>
+        <source>is destroyed</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8580,10 +8739,6 @@ After: %2</source>
     </message>
     <message>
         <source>the system keychain refused; unlock it and allow Castello to use it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys file:PATH</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -8782,7 +8937,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 that machines live on.</source>
+        <source>%1 that machines run on.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8790,7 +8945,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Three machines that run Kubernetes itself; the cluster bears the loss of one.</source>
+        <source>Three machines that run Kubernetes itself; the cluster survives losing one.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8814,7 +8969,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Storage that keeps copies of every volume on several machines.</source>
+        <source>Storage that replicates every volume across several machines.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8830,7 +8985,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Traefik: leads web addresses to applications.</source>
+        <source>Traefik: routes host names to applications.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8846,7 +9001,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Keeps the cluster as your Git repository says.</source>
+        <source>Keeps the cluster in sync with your Git repo.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8862,7 +9017,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Something of your own from an image: a blog, a shop.</source>
+        <source>Your own app from an image: a blog, a shop.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8871,7 +9026,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1: this castle asks for %2. What the host has is not known yet; Plan or Refresh looks at it.</source>
+        <source>%1: this castle requests %2. The host&apos;s capacity is not known yet; Plan or Refresh reads it.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8937,14 +9092,6 @@ After: %2</source>
     <message>
         <source>no longer in the castle</source>
         <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln here</source>
-        <comment>machines of a group on this host</comment>
-        <translation>
-            <numerusform>%Ln here</numerusform>
-            <numerusform>%Ln here</numerusform>
-        </translation>
     </message>
     <message>
         <source>VM %1</source>
@@ -9043,7 +9190,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>drawn</source>
+        <source>not deployed</source>
         <comment>state of a machine</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -9063,7 +9210,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>being worked on</source>
+        <source>in progress</source>
         <comment>state of a machine</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -9093,7 +9240,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>gone</source>
+        <source>destroyed</source>
         <comment>state of a machine</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -9151,7 +9298,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>how much faster than life the lab is: 1 to 1000</source>
+        <source>lab speed, times real time: 1 to 1000</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9187,7 +9334,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>print for programs</source>
+        <source>print JSON</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9207,15 +9354,15 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>make the world as the castle says</source>
+        <source>create or update the cluster</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>take away every machine of the castle</source>
+        <source>destroy every machine of the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>show what there is</source>
+        <source>show the status</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9231,11 +9378,11 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>keep what etcd holds beside the castle, encrypted for its operators</source>
+        <source>save an etcd snapshot beside the castle, encrypted for its operators</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>give a cluster its etcd back that lost more than half of its control planes</source>
+        <source>restore etcd after more than half of the control planes were lost</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9283,7 +9430,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>have Flux look at Git now, and wait until everything, or one part such as longhorn, is as it stands there</source>
+        <source>reconcile now, and wait until everything, or one part such as longhorn, is in sync with Git</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9291,11 +9438,11 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>have Flux leave everything, or one part, as it is</source>
+        <source>suspend Flux for everything, or one part</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>have Flux go on with what was suspended</source>
+        <source>resume what was suspended</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9319,7 +9466,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>end the lab; its world is gone</source>
+        <source>stop the lab; its state is lost</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9372,7 +9519,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is to live until %2: nothing was done</source>
+        <source>%1 expires on %2: nothing was done</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -9418,7 +9565,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 runs pods: copies of volumes that Longhorn has on its system disk are lost. Where a volume has no other, so is the volume.</source>
+        <source>%1 runs pods: Longhorn replicas on its system disk are lost. A volume with no other replica is lost too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9438,7 +9585,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What etcd holds is kept in %1 (%2).</source>
+        <source>etcd snapshot saved to %1 (%2).</source>
         <comment>file, size</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -9463,7 +9610,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>as in Git</source>
+        <source>in sync</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9542,7 +9689,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lab runs, %1 times faster than life; its Proxmox is %2</source>
+        <source>The lab is running at %1 times real time; its Proxmox is %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9593,7 +9740,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the castle or the world is not as it was when the plan was made, and more would have to be done; nothing was done. Look at what is planned now, and make the plan again</source>
+        <source>the castle or the cluster has changed since the plan was made, and more would have to be done; nothing was done. Review what is planned now, and plan again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9614,11 +9761,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Stopped: %1 steps done, %2 remain. Run the same command again to go on.</source>
+        <source>Stopped: %1 steps done, %2 remain. Run the same command again to resume.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not finished: %1 steps done, %2 remain. Mend the cause and run the same command again to go on.</source>
+        <source>Not finished: %1 steps done, %2 remain. Fix the cause and run the same command again to resume.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9626,7 +9773,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <source>Done: all %1 machines are ready. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9668,7 +9815,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         </translation>
     </message>
     <message>
-        <source>  Flux brings about: %1</source>
+        <source>  Flux reconciles: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9708,7 +9855,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the castle does not ask for it</source>
+        <source>not in the castle</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9729,7 +9876,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>  is to live until %1</source>
+        <source>  expires on %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9762,19 +9909,19 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Provider now</source>
+        <source>Provider task</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Patched by the cluster</source>
+        <source>Cluster patches</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Patched by the group</source>
+        <source>Group patches</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Patched by itself</source>
+        <source>Machine patches</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9810,7 +9957,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not as drawn</source>
+        <source>Drift</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9850,7 +9997,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux says</source>
+        <source>Flux state</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10035,7 +10182,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>lost for good</source>
+        <source>lost forever</source>
         <comment>data in the plan</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -10094,14 +10241,14 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>runs on the cluster and makes of it what Git says</source>
+        <source>runs on the cluster and keeps it in sync with Git</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>%n part(s) that Flux brings about</source>
+        <source>%n part(s) managed by Flux</source>
         <translation>
-            <numerusform>%n part that Flux brings about</numerusform>
-            <numerusform>%n parts that Flux brings about</numerusform>
+            <numerusform>%n part managed by Flux</numerusform>
+            <numerusform>%n parts managed by Flux</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10141,10 +10288,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing was deployed from here yet. After a deploy, this shows what has changed since.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>No difference: this is what was deployed last.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -10169,14 +10312,14 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>Give %n machine(s) that run another address?</source>
+        <source>Readdress %n running machine(s)?</source>
         <translation>
-            <numerusform>Give a machine that runs another address?</numerusform>
-            <numerusform>Give %n machines that run another address?</numerusform>
+            <numerusform>Readdress %n running machine?</numerusform>
+            <numerusform>Readdress %n running machines?</numerusform>
         </translation>
     </message>
     <message>
-        <source>Give a cluster that runs another address?</source>
+        <source>Change a running cluster&apos;s address?</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10209,12 +10352,12 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>not begun: a step before it failed</source>
+        <source>skipped: an earlier step failed</source>
         <comment>state of a step</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>not begun: the run was ending</source>
+        <source>skipped: the run was stopping</source>
         <comment>state of a step</comment>
         <translation type="unfinished"></translation>
     </message>
@@ -10227,7 +10370,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lab has no web interface; choose the castle&apos;s own providers as the place</source>
+        <source>The lab has no web interface; switch to the castle&apos;s own providers</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10355,18 +10498,18 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
+        <source>%1 is destroyed: no VM, disk or other resource is left.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The drawing and the images stay: Deploy makes it rise again.</source>
+        <source>The drawing and the images stay: you can deploy again.</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>%1 is deployed: %n machine(s) are as the castle says.</source>
+        <source>%1 is deployed: %n machine(s) are ready.</source>
         <translation>
-            <numerusform>%1 is deployed: %n machine are as the castle says.</numerusform>
-            <numerusform>%1 is deployed: %n machines are as the castle says.</numerusform>
+            <numerusform>%1 is deployed: %n machine is ready.</numerusform>
+            <numerusform>%1 is deployed: all %n machines are ready.</numerusform>
         </translation>
     </message>
     <message>
@@ -10374,7 +10517,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>All steps are done, but the result was not found as planned.</source>
+        <source>All steps are done, but verification failed.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10382,7 +10525,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Look at the new plan and run it: it says what differs.</source>
+        <source>Review the new plan and run it: it shows what differs.</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -10408,11 +10551,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Resume goes on from here; Destroy takes away what exists.</source>
+        <source>Resume continues from here; Destroy removes what exists.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Resume goes on from here.</source>
+        <source>Resume continues from here.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10428,11 +10571,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         </translation>
     </message>
     <message>
-        <source>See that the provider can be reached again, then Retry: it goes on from here.</source>
+        <source>Make sure the provider is reachable, then Retry: it continues from here.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend the cause, then Retry: it goes on from here and repeats nothing.</source>
+        <source>Fix the cause, then Retry: it continues from here and repeats nothing.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10440,11 +10583,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lab ended while the run was on.</source>
+        <source>The lab stopped during the run.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Retry starts a new lab. It is empty, so that everything is made anew.</source>
+        <source>Retry starts a new lab. It is empty, so everything is created again.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10460,11 +10603,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend the cause, then plan again.</source>
+        <source>Fix the cause, then plan again.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing was done: the world has changed since this plan was made.</source>
+        <source>Nothing was done: the cluster has changed since this plan was made.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10476,7 +10619,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Nothing to do: the world is as the castle says.</source>
+        <source>Nothing to do: everything is up to date.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11031,7 +11174,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux tells a chat or a webhook what fails.</source>
+        <source>Sends Flux failures to a chat or a webhook.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11058,7 +11201,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>On a new cluster these answer about so long after Flux has started:</source>
+        <source>On a new cluster, estimated time from Flux&apos;s start until these answer:</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11267,7 +11410,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Changes in Git do not reach the cluster through it; what runs goes on.</source>
+        <source>Changes in Git are not applied through it; what is running stays up.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11279,11 +11422,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux cannot bring it about.</source>
+        <source>Flux cannot reconcile it.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend what the message names, then run “castello flux reconcile”.</source>
+        <source>Fix what the message names, then run “castello flux reconcile”.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11489,15 +11632,15 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Its provider does not tell how it is.</source>
+        <source>Its provider reports no status.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend the provider first.</source>
+        <source>Fix the provider first.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Its machines run on.</source>
+        <source>Its machines stay up.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11509,7 +11652,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Its machines run on, and their VMs cannot be changed.</source>
+        <source>Its machines stay up, but their VMs cannot be changed.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11637,7 +11780,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend etcd first.</source>
+        <source>Fix etcd first.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11653,7 +11796,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>etcd has %1 of %2 votes and no quorum: the Kubernetes API is away.</source>
+        <source>etcd has %1 of %2 votes and no quorum: the Kubernetes API is down.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11701,7 +11844,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Longhorn&apos;s disk is full, or all of it is promised to replicas.</source>
+        <source>Longhorn&apos;s disk is full, or fully reserved for replicas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11753,7 +11896,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Its data has no copy: it is lost with the last replica.</source>
+        <source>It has no redundancy: the data is lost with the last replica.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11844,7 +11987,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is no machine that lives; deploy it first</source>
+        <source>%1 is not a deployed machine; deploy it first</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11916,7 +12059,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>While it is away: %1</source>
+        <source>While it is down: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11928,14 +12071,14 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>%n pod(s) still to leave</source>
+        <source>%n pod(s) left to evict</source>
         <translation>
-            <numerusform>%n pod still to leave</numerusform>
-            <numerusform>%n pods still to leave</numerusform>
+            <numerusform>%n pod left to evict</numerusform>
+            <numerusform>%n pods left to evict</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 may not leave yet: %2</source>
+        <source>%1 cannot be evicted yet: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11955,7 +12098,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>go on with what comes, until Ctrl+C</source>
+        <source>follow new output, until Ctrl+C</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11967,7 +12110,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>show what is not well, since when and why; exit code 2 when there is something</source>
+        <source>show what is unhealthy, since when and why; exit code 2 when something is</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12015,11 +12158,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No such event is known of the last week.</source>
+        <source>No matching events in the last week.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No kubelet tells what is used.</source>
+        <source>No kubelet reports usage.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12027,11 +12170,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The log broke off, and is asked for again: %1</source>
+        <source>The log was interrupted; reconnecting: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The log goes on.</source>
+        <source>The log resumed.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12082,7 +12225,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Mend the controller or webhook that the message names.</source>
+        <source>Fix the controller or webhook that the message names.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12158,11 +12301,337 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>127.0.0.1:%1 leads to port %2 of %3, for every user of this computer, until Ctrl+C.</source>
+        <source>127.0.0.1:%1 forwards to port %2 of %3, for every user of this computer, until Ctrl+C.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>C&amp;luster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <comment>seconds</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not affected.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as few as %1 of %2; %3 below full strength.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>quorum held</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no quorum for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>answered throughout</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>did not answer for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Addresses: all %n machine(s) came back with theirs, which are static. With new DHCP leases, etcd&apos;s members would have lost each other.</source>
+        <translation>
+            <numerusform>Addresses: %n machine came back with its own, which is static. With a new DHCP lease it would have been lost.</numerusform>
+            <numerusform>Addresses: all %n machines came back with theirs, which are static. With new DHCP leases, etcd&apos;s members would have lost each other.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Addresses: these depend on DHCP, or did not come back with theirs: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn replicas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>how many are up</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, no quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, answers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, no answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 without power for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 crashed and off for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The system disk of %1 full for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every host rebooted, as when DHCP hands out new addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health: named it after %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health: named nothing new.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>End: everything was up %1 after the start, by the lab&apos;s clock.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>End: not everything was up %1 after the start; see Health.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>No machine is created, changed or destroyed; %n other step(s)</source>
+        <translation>
+            <numerusform>No machine is created, changed or destroyed; %n other step</numerusform>
+            <numerusform>No machine is created, changed or destroyed; %n other steps</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Machines: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to create</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n to create</numerusform>
+            <numerusform>%n to create</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to change</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n to change</numerusform>
+            <numerusform>%n to change</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to destroy</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n to destroy</numerusform>
+            <numerusform>%n to destroy</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>none is created or destroyed; those that exist are brought up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Services: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>all stop with the machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux is installed or upgraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux is connected to its repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux reconciles %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn is uninstalled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what is deleted in Git is pruned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux applies what changes in Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Git: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s) change in the workloads repository</source>
+        <translation>
+            <numerusform>%n file changes in the workloads repository</numerusform>
+            <numerusform>%n files change in the workloads repository</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the infrastructure repository gets the castle&apos;s files, secrets encrypted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Data: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the disks of %n machine(s) are deleted for good</source>
+        <translation>
+            <numerusform>the disks of %n machine are deleted for good</numerusform>
+            <numerusform>the disks of %n machines are deleted for good</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every Longhorn volume is deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a chart that is removed may delete its claims</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no disk or volume is deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lab&apos;s stand-in for %1 gets: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: in the window&apos;s Settings, or with --keys file:PATH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>machines of a group: on this host, and in all</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>suspended</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the command&apos;s output could not be written, and is incomplete; is the disk full?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No deploy from this computer is there to compare with. After a deploy, this shows what has changed since.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A drill begins with everything up; see Health for what is not.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Speed of the lab</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Autosave</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mouse wheel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Settings: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drills run in the lab only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cut the &amp;power</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A drill in the lab: the selected host, or the first one, loses its power for a while</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cras&amp;h</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A drill in the lab: the selected machine, or the first one, goes off and is started later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>F&amp;ill the disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A drill in the lab: the system disk of the selected machine, or the first one, is full for a while</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renu&amp;mber by DHCP</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A drill in the lab: every host reboots, which gives machines without a static address a new one</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12188,7 +12657,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
 <context>
     <name>castello::ThemeCommands</name>
     <message>
-        <source>Theme as the &amp;system</source>
+        <source>&amp;System theme</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12273,7 +12742,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
 <context>
     <name>castello::UsagePanel</name>
     <message>
-        <source>What machines, pods and claims use is shown here, a day back.</source>
+        <source>Shows the last day&apos;s usage of machines, pods and claims.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12355,17 +12824,17 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>A deploy would fail on %n thing(s); the castle can be drawn meanwhile.</source>
+        <source>A deploy would fail on %n check(s); you can still edit the castle.</source>
         <translation>
-            <numerusform>A deploy would fail on one thing; the castle can be drawn meanwhile.</numerusform>
-            <numerusform>A deploy would fail on %n things; the castle can be drawn meanwhile.</numerusform>
+            <numerusform>A deploy would fail on %n check; you can still edit the castle.</numerusform>
+            <numerusform>A deploy would fail on %n checks; you can still edit the castle.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>A deploy would work, with %n doubt(s).</source>
+        <source>A deploy would work, with %n warning(s).</source>
         <translation>
-            <numerusform>A deploy would work, with one doubt.</numerusform>
-            <numerusform>A deploy would work, with %n doubts.</numerusform>
+            <numerusform>A deploy would work, with %n warning.</numerusform>
+            <numerusform>A deploy would work, with %n warnings.</numerusform>
         </translation>
     </message>
     <message>
@@ -12518,6 +12987,18 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>Usage</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Drills</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open or fold the &amp;bottom panels</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Folds the panels below the canvas to their tabs, or opens them again</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::YamlSchema</name>
@@ -12545,7 +13026,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Rehearsal of %1: simulated machines behind the real protocols, %2 times faster than life. Nothing leaves this computer.</source>
+        <source>Rehearsal of %1: simulated machines behind the real protocols, at %2 times real time. Nothing leaves this computer.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12553,7 +13034,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is in order.</source>
+        <source>%1 is valid.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>

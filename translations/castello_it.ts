@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="it" sourcelanguage="en">
 <context>
+    <name>AttentionChip</name>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <translation>
+            <numerusform>%n richiede attenzione</numerusform>
+            <numerusform>%n richiedono attenzione</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Canvas</name>
     <message>
         <source>Castle</source>
@@ -25,11 +35,11 @@
         </translation>
     </message>
     <message>
-        <source>One machine less in %1</source>
+        <source>Remove a machine from %1</source>
         <translation>Una macchina in meno in %1</translation>
     </message>
     <message>
-        <source>One machine more in %1</source>
+        <source>Add a machine to %1</source>
         <translation>Una macchina in più in %1</translation>
     </message>
 </context>
@@ -40,46 +50,58 @@
         <translation>Un castello vuoto</translation>
     </message>
     <message>
-        <source>Drag a host from the palette to here, then control planes and workers onto it. With the keyboard: choose a tile and press Enter.</source>
-        <translation>Trascinare qui un host dalla tavolozza, poi control plane e worker sopra di esso. Con la tastiera: scegliere un riquadro e premere Invio.</translation>
-    </message>
-    <message>
-        <source>Or open the sample castle</source>
-        <translation>Oppure aprire il castello di esempio</translation>
-    </message>
-    <message>
-        <source>Open the sample castle</source>
-        <translation>Apri il castello di esempio</translation>
-    </message>
-    <message>
         <source>This text cannot be read as a castle</source>
         <translation>Questo testo non si può leggere come castello</translation>
     </message>
     <message>
-        <source>The problems say where it is wrong. Once that is corrected in the text, the castle is drawn here.</source>
-        <translation>I problemi dicono dove è sbagliato. Una volta corretto il testo, il castello viene disegnato qui.</translation>
+        <source>Problems shows what is wrong. Fix it in the text, and the castle is drawn here.</source>
+        <translation>Problemi mostra gli errori. Correggili nel testo e il castello viene disegnato qui.</translation>
     </message>
     <message>
         <source>Show the problems</source>
         <translation>Mostra i problemi</translation>
     </message>
     <message>
-        <source>Connect to your %1</source>
-        <translation>Collegarsi al proprio %1</translation>
+        <source>Begin in one of these ways, or click the tiles of the palette.</source>
+        <translation>Comincia in uno di questi modi, oppure fai clic sui riquadri della tavolozza.</translation>
+    </message>
+    <message>
+        <source>One host, three control planes, two workers</source>
+        <translation>Un host, tre control plane, due worker</translation>
+    </message>
+    <message>
+        <source>Small cluster</source>
+        <translation>Piccolo cluster</translation>
+    </message>
+    <message>
+        <source>Connects to your server and draws its hosts</source>
+        <translation>Si collega al tuo server e ne disegna gli host</translation>
+    </message>
+    <message>
+        <source>From my %1</source>
+        <translation>Dal mio %1</translation>
+    </message>
+    <message>
+        <source>Six machines with Longhorn and Flux, ready to rehearse</source>
+        <translation>Sei macchine con Longhorn e Flux, pronte per una prova</translation>
+    </message>
+    <message>
+        <source>Sample</source>
+        <translation>Esempio</translation>
     </message>
 </context>
 <context>
     <name>Minimap</name>
     <message>
         <source>Overview of the canvas</source>
-        <translation>Panoramica dell&apos;area di disegno</translation>
+        <translation>Panoramica del canvas</translation>
     </message>
 </context>
 <context>
     <name>ZoomBar</name>
     <message>
         <source>Zoom</source>
-        <translation>Ingrandimento</translation>
+        <translation>Zoom</translation>
     </message>
     <message>
         <source>Zoom out</source>
@@ -125,9 +147,9 @@
         <source>Draws, deploys and destroys Kubernetes clusters of Talos Linux on %1.
 
 It sends nothing about you anywhere. Licence: Apache 2.0.</source>
-        <translation>Disegna, distribuisce e distrugge cluster Kubernetes di Talos Linux su %1.
+        <translation>Disegna cluster Kubernetes con Talos Linux su %1, ne esegue il deploy e li distrugge.
 
-Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</translation>
+Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
@@ -137,8 +159,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Mostra il &amp;log</translation>
     </message>
     <message>
-        <source>Follows the log that tells most about what is selected</source>
-        <translation>Segue il log che dice di più su ciò che è selezionato</translation>
+        <source>Follows the most relevant log of the selection</source>
+        <translation>Segue il log più pertinente alla selezione</translation>
     </message>
     <message>
         <source>Co&amp;nsole</source>
@@ -169,8 +191,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Apre l’indirizzo dell’applicazione, o inoltra una porta al workload</translation>
     </message>
     <message>
-        <source>Lon&amp;ghorn&apos;s page…</source>
-        <translation>Pagina di Lon&amp;ghorn…</translation>
+        <source>Lon&amp;ghorn UI…</source>
+        <translation>UI di Lon&amp;ghorn…</translation>
     </message>
     <message>
         <source>Forwards a port to Longhorn&apos;s web interface, and opens it</source>
@@ -214,7 +236,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The lab runs no pods of Helm charts</source>
-        <translation>Nel laboratorio non girano i pod dei chart Helm</translation>
+        <translation>Nel lab non girano i pod dei chart Helm</translation>
     </message>
     <message>
         <source>The cluster has no %1</source>
@@ -245,8 +267,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Inoltro di una porta a %1…</translation>
     </message>
     <message>
-        <source>%1 leads to %2.</source>
-        <translation>%1 porta a %2.</translation>
+        <source>%1 forwards to %2.</source>
+        <translation>%1 inoltra a %2.</translation>
     </message>
     <message>
         <source>Sto&amp;p forwarding</source>
@@ -257,33 +279,33 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::AddressRange</name>
     <message>
         <source>“%1” is not a range; write the first and the last address, for example 192.168.1.155-192.168.1.179</source>
-        <translation>“%1” non è un intervallo; scrivere il primo e l&apos;ultimo indirizzo, per esempio 192.168.1.155-192.168.1.179</translation>
+        <translation>“%1” non è un intervallo; scrivi il primo e l&apos;ultimo indirizzo, per esempio 192.168.1.155-192.168.1.179</translation>
     </message>
     <message>
         <source>The range “%1” ends before it starts; write %2-%3</source>
-        <translation>L&apos;intervallo “%1” finisce prima di iniziare; scrivere %2-%3</translation>
+        <translation>L&apos;intervallo “%1” finisce prima di iniziare; scrivi %2-%3</translation>
     </message>
 </context>
 <context>
     <name>castello::Adoption</name>
     <message>
         <source>VMs at %1 cannot be adopted; deploy the machine anew</source>
-        <translation>le VM presso %1 non si possono adottare; creare di nuovo la macchina con un deploy</translation>
+        <translation>le VM presso %1 non si possono adottare; crea di nuovo la macchina con un deploy</translation>
     </message>
     <message>
         <source>see that the castle&apos;s credentials may read it</source>
-        <translation>controllare che le credenziali del castello possano vederla</translation>
+        <translation>controlla che le credenziali del castello possano vederla</translation>
     </message>
     <message>
         <source>put it into the pool %1 in Proxmox, where the castle&apos;s machines are</source>
-        <translation>metterla in Proxmox nel pool %1, dove sono le macchine del castello</translation>
+        <translation>mettila in Proxmox nel pool %1, dove sono le macchine del castello</translation>
     </message>
 </context>
 <context>
     <name>castello::Age</name>
     <message>
         <source>the age file is damaged or was changed (%1); take an undamaged copy from Git or a backup</source>
-        <translation>il file age è danneggiato o è stato alterato (%1); prenderne una copia integra da Git o da un backup</translation>
+        <translation>il file age è danneggiato o è stato alterato (%1); prendine una copia integra da Git o da un backup</translation>
     </message>
 </context>
 <context>
@@ -300,16 +322,16 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Una macchina in &amp;più</translation>
     </message>
     <message>
-        <source>Counts the group of the selected item up</source>
-        <translation>Aumenta di una macchina il gruppo dell&apos;elemento selezionato</translation>
+        <source>Adds a machine to the selected group</source>
+        <translation>Aggiunge una macchina al gruppo selezionato</translation>
     </message>
     <message>
         <source>One machine &amp;less</source>
         <translation>Una macchina in &amp;meno</translation>
     </message>
     <message>
-        <source>Counts the group of the selected item down</source>
-        <translation>Riduce di una macchina il gruppo dell&apos;elemento selezionato</translation>
+        <source>Removes a machine from the selected group</source>
+        <translation>Rimuove una macchina dal gruppo selezionato</translation>
     </message>
     <message>
         <source>&amp;Connect to network</source>
@@ -317,7 +339,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Choose the network with the arrows, then press Enter</source>
-        <translation>Scegliere la rete con le frecce, poi premere Invio</translation>
+        <translation>Scegli la rete con le frecce, poi premi Invio</translation>
     </message>
     <message>
         <source>Place on &amp;host</source>
@@ -325,23 +347,23 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Choose the host with the arrows, then press Enter</source>
-        <translation>Scegliere l&apos;host con le frecce, poi premere Invio</translation>
+        <translation>Scegli l&apos;host con le frecce, poi premi Invio</translation>
     </message>
     <message>
         <source>Re&amp;name</source>
         <translation>Ri&amp;nomina</translation>
     </message>
     <message>
-        <source>Gives the selected item another name</source>
-        <translation>Dà un altro nome all&apos;elemento selezionato</translation>
+        <source>Renames the selected item</source>
+        <translation>Rinomina l&apos;elemento selezionato</translation>
     </message>
     <message>
         <source>&amp;Delete</source>
         <translation>&amp;Elimina</translation>
     </message>
     <message>
-        <source>Takes the selected items out of the castle</source>
-        <translation>Toglie dal castello gli elementi selezionati</translation>
+        <source>Removes the selected items from the castle</source>
+        <translation>Rimuove dal castello gli elementi selezionati</translation>
     </message>
     <message>
         <source>Select &amp;all</source>
@@ -349,23 +371,23 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Selects everything on the canvas</source>
-        <translation>Seleziona tutto ciò che è nell&apos;area di disegno</translation>
+        <translation>Seleziona tutto ciò che è nel canvas</translation>
     </message>
     <message>
         <source>Select machines first</source>
-        <translation>Selezionare prima delle macchine</translation>
+        <translation>Seleziona prima delle macchine</translation>
     </message>
     <message>
         <source>Select something first</source>
-        <translation>Selezionare prima qualcosa</translation>
+        <translation>Seleziona prima qualcosa</translation>
     </message>
     <message>
         <source>Du&amp;plicate</source>
         <translation>&amp;Duplica</translation>
     </message>
     <message>
-        <source>Adds another one like each of the selected items</source>
-        <translation>Aggiunge un altro elemento uguale a ciascuno di quelli selezionati</translation>
+        <source>Duplicates the selected items</source>
+        <translation>Duplica gli elementi selezionati</translation>
     </message>
     <message>
         <source>Shows the machine&apos;s VM, or the host, in the provider&apos;s own web interface</source>
@@ -377,21 +399,21 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Finds an item on the canvas by its name, address or %1</source>
-        <translation>Trova un elemento sul disegno per nome, indirizzo o %1</translation>
+        <translation>Trova un elemento sul canvas per nome, indirizzo o %1</translation>
     </message>
 </context>
 <context>
     <name>castello::CanvasGestures</name>
     <message>
         <source>Drop it on a host</source>
-        <translation>Rilasciarlo su un host</translation>
+        <translation>Rilascialo su un host</translation>
     </message>
 </context>
 <context>
     <name>castello::CanvasView</name>
     <message>
         <source>Canvas</source>
-        <translation>Disegno</translation>
+        <translation>Canvas</translation>
     </message>
 </context>
 <context>
@@ -434,12 +456,16 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::CastleMonitor</name>
     <message>
-        <source>Looking into the castle…</source>
-        <translation>Esame del castello in corso…</translation>
+        <source>Checking the castle…</source>
+        <translation>Verifica del castello…</translation>
     </message>
     <message>
-        <source>Not watched while a run is on.</source>
-        <translation>Non osservato durante un’esecuzione.</translation>
+        <source>Not monitored during a run.</source>
+        <translation>Non monitorato durante un’esecuzione.</translation>
+    </message>
+    <message>
+        <source>Not watched while the castle has errors.</source>
+        <translation>Non sorvegliato finché il castello contiene errori.</translation>
     </message>
 </context>
 <context>
@@ -468,7 +494,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::ChoiceField</name>
     <message>
-        <source>different</source>
+        <source>mixed</source>
         <translation>valori diversi</translation>
     </message>
 </context>
@@ -476,7 +502,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::Cidr</name>
     <message>
         <source>“%1” is not a network; write address and prefix length, for example 192.168.1.0/24</source>
-        <translation>“%1” non è una rete; scrivere indirizzo e lunghezza del prefisso, per esempio 192.168.1.0/24</translation>
+        <translation>“%1” non è una rete; scrivi indirizzo e lunghezza del prefisso, per esempio 192.168.1.0/24</translation>
     </message>
     <message>
         <source>“%1” is an address inside a network; the network itself is written %2</source>
@@ -515,7 +541,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced.</source>
-        <translation>I file di castello finiscono in Git. Tenere i segreti nell&apos;archivio delle chiavi e indicare qui il nome della voce. Un segreto finito in un commit va sostituito.</translation>
+        <translation>I file di castello finiscono in Git. Tieni i segreti nell&apos;archivio delle chiavi e indica qui il nome della voce. Un segreto finito in un commit va sostituito.</translation>
     </message>
 </context>
 <context>
@@ -529,7 +555,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::CommandBox</name>
     <message>
         <source>Copy the commands</source>
-        <translation>Copiare i comandi</translation>
+        <translation>Copia i comandi</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -558,10 +584,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Comandi</translation>
     </message>
     <message>
-        <source>Type a few letters of any command</source>
-        <translation>Digitare alcune lettere di un comando</translation>
-    </message>
-    <message>
         <source>Search for a command</source>
         <translation>Cerca un comando</translation>
     </message>
@@ -570,8 +592,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Comandi trovati</translation>
     </message>
     <message>
-        <source>No command fits “%1”. Try fewer letters.</source>
+        <source>No command matches “%1”. Try fewer letters.</source>
         <translation>Nessun comando corrisponde a “%1”. Prova con meno lettere.</translation>
+    </message>
+    <message>
+        <source>Find a command, a machine, an application or a setting</source>
+        <translation>Trova un comando, una macchina, un&apos;applicazione o un&apos;impostazione</translation>
     </message>
 </context>
 <context>
@@ -607,20 +633,20 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>These machines and everything on them go for good. They are simulated ones.</source>
-        <translation>Queste macchine e tutto ciò che contengono vengono eliminati per sempre. Sono macchine simulate.</translation>
+        <source>These simulated machines and everything on them are permanently deleted.</source>
+        <translation>Queste macchine simulate e tutto ciò che contengono vengono eliminati definitivamente.</translation>
     </message>
     <message>
-        <source>These machines and everything on them go for good. Nothing brings the data back.</source>
-        <translation>Queste macchine e tutto ciò che contengono vengono eliminati per sempre. Nulla può recuperare i dati.</translation>
+        <source>These machines and everything on them are permanently deleted. The data cannot be recovered.</source>
+        <translation>Queste macchine e tutto ciò che contengono vengono eliminati definitivamente. I dati non sono recuperabili.</translation>
     </message>
     <message>
-        <source>The drawing, the secrets and what is in Git stay: the castle can rise again.</source>
-        <translation>Il disegno, i segreti e ciò che è in Git restano: il castello può risorgere.</translation>
+        <source>The drawing, the secrets and what is in Git stay: you can deploy again.</source>
+        <translation>Il disegno, i segreti e ciò che è in Git restano: puoi rifare il deploy.</translation>
     </message>
     <message>
-        <source>Type the castle&apos;s &amp;name, %1, to go ahead:</source>
-        <translation>Per procedere, digitare il &amp;nome del castello, %1:</translation>
+        <source>Type the castle&apos;s &amp;name, %1, to confirm:</source>
+        <translation>Per confermare, digita il &amp;nome del castello, %1:</translation>
     </message>
     <message>
         <source>Name of the castle</source>
@@ -640,22 +666,22 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Type %1 above first</source>
-        <translation>Digitare prima %1 qui sopra</translation>
+        <translation>Digita prima %1 qui sopra</translation>
     </message>
     <message>
-        <source>the lab: a rehearsal on this computer</source>
-        <translation>lab, una prova su questo computer</translation>
+        <source>the lab: machines and Git are simulated, and nothing leaves this computer</source>
+        <translation>il lab: macchine e Git sono simulati, e nulla lascia questo computer</translation>
     </message>
 </context>
 <context>
     <name>castello::Crypto</name>
     <message>
         <source>the cryptographic library failed; try again</source>
-        <translation>la libreria crittografica ha fallito; riprovare</translation>
+        <translation>la libreria crittografica ha fallito; riprova</translation>
     </message>
     <message>
         <source>the other side&apos;s key is of low order; make a new one</source>
-        <translation>la chiave dell&apos;altra parte è di ordine basso; crearne una nuova</translation>
+        <translation>la chiave dell&apos;altra parte è di ordine basso; creane una nuova</translation>
     </message>
     <message>
         <source>the data was changed or belongs to another key</source>
@@ -673,6 +699,13 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
 </context>
 <context>
+    <name>castello::DesktopNotifier</name>
+    <message>
+        <source>Show</source>
+        <translation>Mostra</translation>
+    </message>
+</context>
+<context>
     <name>castello::Diagnosis</name>
     <message>
         <source>The host&apos;s processor does not offer virtualisation.</source>
@@ -680,7 +713,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Switch on VT-x or AMD-V in the host&apos;s firmware; of a host that is a VM itself, allow nested virtualisation.</source>
-        <translation>Attivare VT-x o AMD-V nel firmware dell&apos;host; se l&apos;host è a sua volta una VM, consentire la virtualizzazione annidata.</translation>
+        <translation>Attiva VT-x o AMD-V nel firmware dell&apos;host; se l&apos;host è a sua volta una VM, consenti la virtualizzazione annidata.</translation>
     </message>
     <message>
         <source>The host has not enough free memory for this VM.</source>
@@ -688,7 +721,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Stop something there, or give the machine less memory or another host.</source>
-        <translation>Fermare qualcosa su di esso, oppure dare alla macchina meno memoria o un altro host.</translation>
+        <translation>Ferma qualcosa su di esso, oppure dai alla macchina meno memoria o un altro host.</translation>
     </message>
     <message>
         <source>The host does not reach the internet, or has no DNS.</source>
@@ -700,11 +733,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Have the host trust that authority, or set “imageTransfer: upload”.</source>
-        <translation>Fare in modo che l&apos;host si fidi di quell&apos;autorità, oppure impostare “imageTransfer: upload”.</translation>
+        <translation>Fai in modo che l&apos;host si fidi di quell&apos;autorità, oppure imposta “imageTransfer: upload”.</translation>
     </message>
     <message>
-        <source>The machine cannot set its clock, and without the time it joins nobody.</source>
-        <translation>La macchina non riesce a regolare l&apos;orologio, e senza l&apos;ora esatta non si unisce a nessuno.</translation>
+        <source>The machine cannot sync its clock, so it cannot join the cluster.</source>
+        <translation>La macchina non riesce a sincronizzare l&apos;orologio, quindi non può entrare nel cluster.</translation>
     </message>
     <message>
         <source>The machine&apos;s network is not complete: no gateway or no DNS server answers.</source>
@@ -712,7 +745,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Compare gateway and DNS of its network in the castle with what is there.</source>
-        <translation>Confrontare gateway e DNS della sua rete nel castello con quelli che esistono davvero.</translation>
+        <translation>Confronta gateway e DNS della sua rete nel castello con quelli che esistono davvero.</translation>
     </message>
     <message>
         <source>etcd does not start: its image cannot be fetched, or the control planes do not reach each other.</source>
@@ -720,7 +753,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Let the machines reach the internet (registry.k8s.io) and each other (TCP 2379 and 2380).</source>
-        <translation>Consentire alle macchine di raggiungere Internet (registry.k8s.io) e di raggiungersi tra loro (TCP 2379 e 2380).</translation>
+        <translation>Consenti alle macchine di raggiungere Internet (registry.k8s.io) e di raggiungersi tra loro (TCP 2379 e 2380).</translation>
     </message>
     <message>
         <source>The network of the pods does not start: the images of the CNI cannot be fetched, or none is installed.</source>
@@ -728,7 +761,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Let the machine reach the internet (ghcr.io); where “cni: none” is set, install yours.</source>
-        <translation>Consentire alla macchina di raggiungere Internet (ghcr.io); dove è impostato “cni: none”, installare la propria.</translation>
+        <translation>Consenti alla macchina di raggiungere Internet (ghcr.io); dove è impostato “cni: none”, installa la tua.</translation>
     </message>
     <message>
         <source>The machine&apos;s image lacks the system extension iscsi-tools, which Longhorn needs.</source>
@@ -736,14 +769,14 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Destroy the machine and deploy again: it is made from the castle&apos;s own image.</source>
-        <translation>Distruggere la macchina e ripetere il deploy: verrà creata dall&apos;immagine del castello.</translation>
+        <translation>Distruggi la macchina e ripeti il deploy: verrà creata dall&apos;immagine del castello.</translation>
     </message>
     <message>
         <source>No disk of the machine fits the volume.</source>
         <translation>Nessun disco della macchina è adatto al volume.</translation>
     </message>
     <message>
-        <source>The VM runs, and Talos is not heard at its planned address.</source>
+        <source>The VM is running, but Talos does not answer at its planned address.</source>
         <translation>La VM è accesa, ma Talos non risponde all&apos;indirizzo previsto.</translation>
     </message>
     <message>
@@ -759,15 +792,15 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>L&apos;indirizzo virtuale deve stare nella rete dei control plane, e questo computer deve poterla raggiungere.</translation>
     </message>
     <message>
-        <source>Pods may not leave: a disruption budget asks for more of them than run elsewhere.</source>
-        <translation>Alcuni pod non possono andarsene: un disruption budget ne chiede più di quanti ne girino altrove.</translation>
+        <source>Pods cannot be evicted: a disruption budget needs more of them than run elsewhere.</source>
+        <translation>Eviction dei pod bloccata: un disruption budget ne richiede più di quanti ne girino altrove.</translation>
     </message>
     <message>
         <source>Add a machine first, or relax the budget of the pod that is named.</source>
-        <translation>Aggiungere prima una macchina, oppure allentare il budget del pod indicato.</translation>
+        <translation>Aggiungi prima una macchina, oppure allenta il budget del pod indicato.</translation>
     </message>
     <message>
-        <source>The machine does not end: something on it is still being unmounted.</source>
+        <source>The machine does not shut down: something is still being unmounted.</source>
         <translation>La macchina non si spegne: sta ancora smontando qualcosa.</translation>
     </message>
     <message>
@@ -779,12 +812,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Il servizio di un&apos;estensione di sistema non parte.</translation>
     </message>
     <message>
-        <source>Flux did not get it done in time.</source>
-        <translation>Flux non ci è riuscito in tempo.</translation>
+        <source>Flux did not reconcile in time.</source>
+        <translation>Flux non ha completato il reconcile in tempo.</translation>
     </message>
     <message>
-        <source>The last words of the step are Flux&apos;s own. Often something outside is missing: an image, a name on the web that leads to the castle, an address to give away.</source>
-        <translation>Le ultime parole del passo sono di Flux stesso. Spesso manca qualcosa all&apos;esterno: un&apos;immagine, un nome sul web che porti al castello, un indirizzo da assegnare.</translation>
+        <source>The step&apos;s last message is from Flux. Often something external is missing: an image, a DNS name that points to the castle, a free address.</source>
+        <translation>L&apos;ultimo messaggio del passo è di Flux. Spesso manca qualcosa di esterno: un&apos;immagine, un nome DNS che punti al castello, un indirizzo libero.</translation>
     </message>
     <message>
         <source>The endpoint leads to a server that shows a certificate for another name.</source>
@@ -796,35 +829,35 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Open the VM&apos;s console: Talos names the service and what it lacks.</source>
-        <translation>Aprire la console della VM: Talos nomina il servizio e ciò che gli manca.</translation>
+        <translation>Apri la console della VM: Talos nomina il servizio e ciò che gli manca.</translation>
     </message>
     <message>
         <source>See that the VM has the data disk, with the size that the castle says.</source>
-        <translation>Controllare che la VM abbia il disco dati, con la dimensione indicata nel castello.</translation>
+        <translation>Controlla che la VM abbia il disco dati, con la dimensione indicata nel castello.</translation>
     </message>
     <message>
-        <source>Open the VM&apos;s console. Talos shows no address or another one: its network or VLAN leads elsewhere. It starts over and over: the processor type is too old for it.</source>
-        <translation>Aprire la console della VM. Se Talos non mostra alcun indirizzo, o ne mostra un altro, la rete o la VLAN portano altrove. Se si riavvia di continuo, il tipo di processore è troppo vecchio.</translation>
+        <source>Open the VM&apos;s console. If Talos shows no address or a different one, its network or VLAN is wrong. If it keeps rebooting, the CPU type is too old.</source>
+        <translation>Apri la console della VM. Se Talos non mostra alcun indirizzo, o ne mostra un altro, la rete o la VLAN è sbagliata. Se si riavvia di continuo, il tipo di CPU è troppo vecchio.</translation>
     </message>
     <message>
         <source>Open the VM&apos;s console: Talos says there what it waits for. A worker waits for the first control plane.</source>
-        <translation>Aprire la console della VM: lì Talos dice che cosa aspetta. Un worker aspetta il primo control plane.</translation>
+        <translation>Apri la console della VM: lì Talos dice che cosa aspetta. Un worker aspetta il primo control plane.</translation>
     </message>
     <message>
         <source>Look at its console; run again when it has ended.</source>
-        <translation>Guardare la sua console; riprovare quando ha finito.</translation>
+        <translation>Guarda la sua console; riprova quando ha finito.</translation>
     </message>
     <message>
-        <source>See what the step said, and the VM&apos;s console.</source>
-        <translation>Guardare che cosa ha detto il passo, e la console della VM.</translation>
+        <source>Check the step&apos;s messages and the VM&apos;s console.</source>
+        <translation>Controlla i messaggi del passo e la console della VM.</translation>
     </message>
     <message>
         <source>Fix that, or set “imageTransfer: upload”: then this computer fetches the image.</source>
-        <translation>Rimediare, oppure impostare “imageTransfer: upload”: allora è questo computer a scaricare l&apos;immagine.</translation>
+        <translation>Rimedia, oppure imposta “imageTransfer: upload”: allora è questo computer a scaricare l&apos;immagine.</translation>
     </message>
     <message>
         <source>Let it reach a time server (UDP 123; since Talos v1.14 also TCP 4460), or name one of yours under “ntp” of its network.</source>
-        <translation>Farle raggiungere un server dell&apos;ora (UDP 123; da Talos v1.14 anche TCP 4460), o indicarne uno proprio sotto “ntp” della sua rete.</translation>
+        <translation>Consentile di raggiungere un server NTP (UDP 123; da Talos v1.14 anche TCP 4460), o indicane uno tuo sotto “ntp” della sua rete.</translation>
     </message>
     <message>
         <source>The VM does not run.</source>
@@ -832,7 +865,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Somebody switched it off, or its host ran out of memory; deploy again to start it.</source>
-        <translation>Qualcuno l&apos;ha spenta, o il suo host ha esaurito la memoria; ripetere il deploy per avviarla.</translation>
+        <translation>Qualcuno l&apos;ha spenta, o il suo host ha esaurito la memoria; ripeti il deploy per avviarla.</translation>
     </message>
     <message>
         <source>An image cannot be pulled.</source>
@@ -840,15 +873,15 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Let the machine reach the registry that is named, or check its mirror (cluster.registryMirrors) with authority and login (sources).</source>
-        <translation>Far raggiungere alla macchina il registry indicato, o controllarne il mirror (cluster.registryMirrors) con autorità e accesso (sources).</translation>
+        <translation>Fai raggiungere alla macchina il registry indicato, o controllane il mirror (cluster.registryMirrors) con autorità e accesso (sources).</translation>
     </message>
     <message>
         <source>A service or container fails on the machine.</source>
         <translation>Un servizio o un container fallisce sulla macchina.</translation>
     </message>
     <message>
-        <source>Its own last words are shown; look first at the castle&apos;s patches, sysctls and memory.</source>
-        <translation>Sono mostrate le sue ultime parole; guardare prima patch, sysctl e memoria del castello.</translation>
+        <source>Its last messages are shown; check the castle&apos;s patches, sysctls and memory first.</source>
+        <translation>Sono mostrati i suoi ultimi messaggi; controlla prima patch, sysctl e memoria del castello.</translation>
     </message>
     <message>
         <source>Images are still being pulled, or containers made.</source>
@@ -856,7 +889,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Run again to wait on; a mirror nearby (cluster.registryMirrors) makes it quicker.</source>
-        <translation>Eseguire di nuovo per attendere ancora; con un mirror vicino (cluster.registryMirrors) si fa prima.</translation>
+        <translation>Esegui di nuovo per attendere ancora; con un mirror vicino (cluster.registryMirrors) si fa prima.</translation>
     </message>
     <message>
         <source>No control plane is up yet.</source>
@@ -872,7 +905,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Let the machine reach the internet (registry.k8s.io, ghcr.io), or give it a mirror (cluster.registryMirrors).</source>
-        <translation>Far raggiungere internet alla macchina (registry.k8s.io, ghcr.io), o darle un mirror (cluster.registryMirrors).</translation>
+        <translation>Fai raggiungere internet alla macchina (registry.k8s.io, ghcr.io), o assegnale un mirror (cluster.registryMirrors).</translation>
     </message>
     <message>
         <source>The registry has no image of this name and tag.</source>
@@ -911,7 +944,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Il container termina subito dopo l&apos;avvio.</translation>
     </message>
     <message>
-        <source>The log of its previous run (“castello logs --previous”) says why; mend its settings or its image.</source>
+        <source>The log of its previous run (“castello logs --previous”) says why; fix its settings or its image.</source>
         <translation>Il log dell&apos;esecuzione precedente (“castello logs --previous”) dice perché; correggi le sue impostazioni o la sua immagine.</translation>
     </message>
     <message>
@@ -955,11 +988,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Verifica che il server Git sia attivo, e che DNS e gateway delle macchine portino lì.</translation>
     </message>
     <message>
-        <source>What stands in Git cannot be applied.</source>
-        <translation>Ciò che sta in Git non può essere applicato.</translation>
+        <source>What is in Git cannot be applied.</source>
+        <translation>Ciò che è in Git non può essere applicato.</translation>
     </message>
     <message>
-        <source>Mend the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
+        <source>Fix the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
         <translation>Correggi il file nominato dal messaggio, o annulla l&apos;ultimo commit; “castello flux doctor” controlla il repository.</translation>
     </message>
     <message>
@@ -967,7 +1000,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Ciò che Flux ha applicato non è diventato pronto in tempo.</translation>
     </message>
     <message>
-        <source>Mend the workload that the message names, then run “castello flux reconcile”.</source>
+        <source>Fix the workload that the message names, then run “castello flux reconcile”.</source>
         <translation>Correggi il workload nominato dal messaggio, poi esegui “castello flux reconcile”.</translation>
     </message>
 </context>
@@ -1055,11 +1088,93 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Select several items first</source>
-        <translation>Selezionare prima più elementi</translation>
+        <translation>Seleziona prima più elementi</translation>
     </message>
     <message>
         <source>&amp;Actual size</source>
         <translation>Dimensioni r&amp;eali</translation>
+    </message>
+</context>
+<context>
+    <name>castello::DrillModel</name>
+    <message>
+        <source>What</source>
+        <translation>Che cosa</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Ora</translation>
+    </message>
+    <message>
+        <source>Over time</source>
+        <translation>Nel tempo</translation>
+    </message>
+</context>
+<context>
+    <name>castello::DrillPanel</name>
+    <message>
+        <source>Deploy to the lab; then cut a host&apos;s power or crash a machine here, and see what the cluster makes of it.</source>
+        <translation>Fai il deploy nel lab; poi, da qui, togli la corrente a un host o manda in crash una macchina, e guarda come reagisce il cluster.</translation>
+    </message>
+    <message>
+        <source>Start the drill</source>
+        <translation>Avvia l&apos;esercitazione</translation>
+    </message>
+    <message>
+        <source>Report of the drill</source>
+        <translation>Resoconto dell&apos;esercitazione</translation>
+    </message>
+    <message>
+        <source>Cut a host&apos;s power</source>
+        <translation>Togli la corrente a un host</translation>
+    </message>
+    <message>
+        <source>Crash a machine</source>
+        <translation>Manda in crash una macchina</translation>
+    </message>
+    <message>
+        <source>Fill a machine&apos;s disk</source>
+        <translation>Riempi il disco di una macchina</translation>
+    </message>
+    <message>
+        <source>Renumber by DHCP</source>
+        <translation>Rinumera via DHCP</translation>
+    </message>
+    <message>
+        <source>What is up during the drill</source>
+        <translation>Che cosa è attivo durante l&apos;esercitazione</translation>
+    </message>
+    <message>
+        <source>Quorum, replicas and applications are shown here.</source>
+        <translation>Qui compaiono quorum, repliche e applicazioni.</translation>
+    </message>
+    <message>
+        <source>Drill</source>
+        <translation>Esercitazione</translation>
+    </message>
+    <message>
+        <source>Host or machine</source>
+        <translation>Host o macchina</translation>
+    </message>
+    <message>
+        <source>The report follows when everything is up again.</source>
+        <translation>Il resoconto arriva quando tutto è di nuovo attivo.</translation>
+    </message>
+    <message>
+        <source>The drill was not carried out</source>
+        <translation>L&apos;esercitazione non è stata eseguita</translation>
+    </message>
+    <message>
+        <source>Drills</source>
+        <translation>Esercitazioni</translation>
+    </message>
+    <message>
+        <source>The lab breaks something and repairs it after a while. Nothing real is touched.</source>
+        <translation>Il lab guasta qualcosa e dopo un po&apos; lo ripara. Nulla di reale viene toccato.</translation>
+    </message>
+    <message>
+        <source>They run in the lab only: choose it as the provider, and deploy there.</source>
+        <translation>Si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
     </message>
 </context>
 <context>
@@ -1074,21 +1189,21 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>an interrupted run was to make VM %1 on %2, and there is one that the token may not see. If it is locked it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there</source>
-        <translation>un’esecuzione interrotta doveva creare la VM %1 su %2, e lì ce n’è una che il token non può vedere. Se è bloccata è un residuo: far eseguire lì a un amministratore qm unlock %1 e qm destroy %1</translation>
+        <translation>un’esecuzione interrotta doveva creare la VM %1 su %2, e lì ce n’è una che il token non può vedere. Se è bloccata è un residuo: fai eseguire lì a un amministratore qm unlock %1 e qm destroy %1</translation>
     </message>
 </context>
 <context>
     <name>castello::EngineExecutor</name>
     <message>
         <source>the secrets bundle %1 is gone; restore it from Git: without it nobody can talk to these machines</source>
-        <translation>il bundle dei segreti %1 non c&apos;è più; ripristinarlo da Git: senza di esso nessuno può comunicare con queste macchine</translation>
+        <translation>il bundle dei segreti %1 non c&apos;è più; ripristinalo da Git: senza di esso nessuno può comunicare con queste macchine</translation>
     </message>
 </context>
 <context>
     <name>castello::EnvironmentKeyStore</name>
     <message>
         <source>set the environment variable %1</source>
-        <translation>impostare la variabile d&apos;ambiente %1</translation>
+        <translation>imposta la variabile d&apos;ambiente %1</translation>
     </message>
 </context>
 <context>
@@ -1117,8 +1232,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::EventsPanel</name>
     <message>
-        <source>What its provider, Talos, Kubernetes, Flux and Longhorn did is listed here for a week.</source>
-        <translation>Qui resta per una settimana ciò che hanno fatto il provider, Talos, Kubernetes, Flux e Longhorn.</translation>
+        <source>Events from the provider, Talos, Kubernetes, Flux and Longhorn are kept for a week.</source>
+        <translation>Gli eventi di provider, Talos, Kubernetes, Flux e Longhorn restano qui per una settimana.</translation>
     </message>
     <message>
         <source>Filter the events</source>
@@ -1137,8 +1252,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>L’evento per intero</translation>
     </message>
     <message>
-        <source>No such event is known of the last week.</source>
-        <translation>Nell&apos;ultima settimana non risulta alcun evento del genere.</translation>
+        <source>No matching events in the last week.</source>
+        <translation>Nessun evento corrispondente nell&apos;ultima settimana.</translation>
     </message>
 </context>
 <context>
@@ -1228,10 +1343,6 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Tutti i file (*)</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>Modifiche non salvate</translation>
-    </message>
-    <message>
         <source>Save the changes to “%1”?</source>
         <translation>Salvare le modifiche a “%1”?</translation>
     </message>
@@ -1297,11 +1408,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::FileGuard</name>
     <message>
         <source>“%1” is not there any more. Save to write it again.</source>
-        <translation>“%1” non c&apos;è più. Salvare per scriverlo di nuovo.</translation>
+        <translation>“%1” non c&apos;è più. Salva per scriverlo di nuovo.</translation>
     </message>
     <message>
-        <source>“%1” was changed by another program, and here too. Which one counts?</source>
-        <translation>“%1” è stato modificato da un altro programma, e anche qui. Quale versione vale?</translation>
+        <source>“%1” was changed by another program, and here too. Keep which?</source>
+        <translation>“%1” è stato modificato da un altro programma, e anche qui. Quale versione tieni?</translation>
     </message>
     <message>
         <source>“%1” was changed by another program.</source>
@@ -1329,7 +1440,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Re&amp;load, dropping mine</source>
-        <translation>&amp;Ricarica, scartando le mie</translation>
+        <translation>&amp;Ricarica, scartando il mio</translation>
     </message>
     <message>
         <source>Re&amp;load</source>
@@ -1348,7 +1459,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Save as…</source>
-        <translation>Salva come…</translation>
+        <translation>Salva con nome…</translation>
     </message>
     <message>
         <source>Saves the text shown in a file</source>
@@ -1383,7 +1494,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Rimette i segnaposto</translation>
     </message>
     <message>
-        <source>Shows this file with the real keys, after a question</source>
+        <source>Shows this file with the real keys, after you confirm</source>
         <translation>Mostra questo file con le chiavi vere, previa conferma</translation>
     </message>
     <message>
@@ -1423,7 +1534,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>modificato</translation>
     </message>
     <message>
-        <source>goes away</source>
+        <source>removed</source>
         <comment>a file</comment>
         <translation>verrà rimosso</translation>
     </message>
@@ -1439,11 +1550,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Testo da trovare</translation>
     </message>
     <message>
-        <source>Previous hit</source>
+        <source>Previous match</source>
         <translation>Occorrenza precedente</translation>
     </message>
     <message>
-        <source>Next hit</source>
+        <source>Next match</source>
         <translation>Occorrenza successiva</translation>
     </message>
     <message>
@@ -1478,7 +1589,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::Flux</name>
     <message>
         <source>Flux cannot read from “%1”; write gitops.workloads.remote as ssh://git@HOST/OWNER/NAME or https://….</source>
-        <translation>Flux non può leggere da “%1”; scrivere gitops.workloads.remote come ssh://git@HOST/OWNER/NAME o https://….</translation>
+        <translation>Flux non può leggere da “%1”; scrivi gitops.workloads.remote come ssh://git@HOST/OWNER/NAME o https://….</translation>
     </message>
     <message>
         <source>what was fetched as Flux %1 is something else; see that no proxy stands between</source>
@@ -1500,36 +1611,36 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::FluxCommands</name>
     <message>
-        <source>Brings the selected part, or everything, to what stands in the workloads repository</source>
-        <translation>Porta la parte selezionata, o tutto, a ciò che sta nel repository dei carichi</translation>
+        <source>Reconciles the selected part, or everything, with the workloads repository</source>
+        <translation>Riconcilia la parte selezionata, o tutto, con il repository dei workload</translation>
     </message>
     <message>
-        <source>Flux keeps off the selected part, or off everything, whatever changes</source>
-        <translation>Flux non tocca la parte selezionata, o niente, qualunque cosa cambi</translation>
+        <source>Suspends reconciliation of the selected part, or of everything</source>
+        <translation>Sospende la riconciliazione della parte selezionata, o di tutto</translation>
     </message>
     <message>
         <source>The castle has no Flux</source>
         <translation>Il castello non ha Flux</translation>
     </message>
     <message>
-        <source>Flux brings about nothing yet: deploy first</source>
-        <translation>Flux non porta ancora nulla: fai prima il deploy</translation>
+        <source>Flux manages nothing yet: deploy first</source>
+        <translation>Flux non gestisce ancora nulla: fai prima il deploy</translation>
     </message>
     <message>
         <source>Wait for the current run to end, or stop it</source>
-        <translation>Attendi che l&apos;esecuzione in corso finisca, o interrompila</translation>
+        <translation>Attendi la fine dell&apos;esecuzione in corso, o interrompila</translation>
     </message>
     <message>
-        <source>As in Git: %1</source>
-        <translation>Come in Git: %1</translation>
+        <source>Reconciled: %1</source>
+        <translation>Riconciliato: %1</translation>
     </message>
     <message>
-        <source>Flux leaves alone: %1</source>
-        <translation>Flux non tocca più: %1</translation>
+        <source>Suspended: %1</source>
+        <translation>Sospeso: %1</translation>
     </message>
     <message>
-        <source>Flux goes on with: %1</source>
-        <translation>Flux continua con: %1</translation>
+        <source>Resumed: %1</source>
+        <translation>Ripreso: %1</translation>
     </message>
     <message>
         <source>Flux has not answered yet</source>
@@ -1544,8 +1655,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>&amp;Confronta il cluster con Git</translation>
     </message>
     <message>
-        <source>Shows how the selected part, or everything that Flux brings about, differs from the workloads repository; changes nothing</source>
-        <translation>Mostra in che cosa la parte selezionata, o tutto ciò che Flux realizza, è diversa dal repository dei carichi; non cambia nulla</translation>
+        <source>Shows how the selected part, or everything Flux manages, differs from the workloads repository; changes nothing</source>
+        <translation>Mostra le differenze tra la parte selezionata, o tutto ciò che Flux gestisce, e il repository dei workload; non cambia nulla</translation>
     </message>
     <message>
         <source>The cluster differs from Git:
@@ -1554,9 +1665,9 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 %1</translation>
     </message>
     <message>
-        <source>As in Git, as far as it was compared:
+        <source>In sync with Git, as far as compared:
 %1</source>
-        <translation>Come in Git, per quanto si è potuto confrontare:
+        <translation>Allineato a Git, per quanto si è potuto confrontare:
 %1</translation>
     </message>
     <message>
@@ -1572,15 +1683,15 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Flux resu&amp;me</translation>
     </message>
     <message>
-        <source>Ends the suspension of the selected part, or of everything</source>
-        <translation>Pone fine alla sospensione della parte selezionata, o di tutto</translation>
+        <source>Resumes the selected part, or everything</source>
+        <translation>Riprende la parte selezionata, o tutto</translation>
     </message>
 </context>
 <context>
     <name>castello::Gestures</name>
     <message>
         <source>A host stands by itself; drop it on the background</source>
-        <translation>Un host sta da solo; rilasciarlo sullo sfondo</translation>
+        <translation>Un host sta da solo; rilascialo sullo sfondo</translation>
     </message>
     <message>
         <source>Add host %1</source>
@@ -1588,7 +1699,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>A network stands by itself; drop it on the background</source>
-        <translation>Una rete sta da sola; rilasciarla sullo sfondo</translation>
+        <translation>Una rete sta da sola; rilasciala sullo sfondo</translation>
     </message>
     <message>
         <source>Add network %1</source>
@@ -1599,8 +1710,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Le macchine vanno su un host, una rete o lo sfondo</translation>
     </message>
     <message>
-        <source>The control planes are there already; change how many they are</source>
-        <translation>I control plane ci sono già; modificarne il numero</translation>
+        <source>Control planes already exist; change their count</source>
+        <translation>I control plane ci sono già; modificane il numero</translation>
     </message>
     <message numerus="yes">
         <source>Add %n control plane(s)</source>
@@ -1622,7 +1733,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>A cluster has one group of control planes; change how many they are</source>
-        <translation>Un cluster ha un solo gruppo di control plane; modificarne il numero</translation>
+        <translation>Un cluster ha un solo gruppo di control plane; modificane il numero</translation>
     </message>
     <message>
         <source>Duplicate %1</source>
@@ -1638,7 +1749,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>A load balancer hands out addresses of a network; add one first</source>
-        <translation>Un load balancer assegna indirizzi di una rete; aggiungere prima una rete</translation>
+        <translation>Un load balancer assegna indirizzi di una rete; aggiungi prima una rete</translation>
     </message>
     <message>
         <source>“%1” has no free address left for a load balancer</source>
@@ -1673,8 +1784,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Solo le macchine si collegano a una rete</translation>
     </message>
     <message>
-        <source>That is no network; end the connection on one</source>
-        <translation>Questa non è una rete; terminare il collegamento su una rete</translation>
+        <source>That is not a network; end the connection on one</source>
+        <translation>Questa non è una rete; termina il collegamento su una rete</translation>
     </message>
     <message>
         <source>“%1” is connected to “%2” already</source>
@@ -1709,7 +1820,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Imposta %1 a %2</translation>
     </message>
     <message>
-        <source>Only machines live on a host</source>
+        <source>Only machines go on a host</source>
         <translation>Solo le macchine stanno su un host</translation>
     </message>
     <message>
@@ -1726,7 +1837,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The castle itself cannot be removed; make a new one instead</source>
-        <translation>Il castello stesso non si può rimuovere; crearne piuttosto uno nuovo</translation>
+        <translation>Il castello stesso non si può rimuovere; creane piuttosto uno nuovo</translation>
     </message>
     <message>
         <source>Remove %1</source>
@@ -1769,6 +1880,10 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <message>
         <source>Add monitoring</source>
         <translation>Aggiungi il monitoraggio</translation>
+    </message>
+    <message>
+        <source>Add a small cluster</source>
+        <translation>Aggiungi un piccolo cluster</translation>
     </message>
 </context>
 <context>
@@ -1825,20 +1940,20 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Niente corrisponde al filtro.</translation>
     </message>
     <message>
-        <source>Choose a row to read about it and to act on it.</source>
-        <translation>Scegli una riga per leggerne i dettagli e intervenire.</translation>
+        <source>Select a row for details and actions.</source>
+        <translation>Seleziona una riga per dettagli e azioni.</translation>
     </message>
     <message>
         <source>Since: %1</source>
         <translation>Dal: %1</translation>
     </message>
     <message>
-        <source>First seen so: %1</source>
-        <translation>Visto così dal: %1</translation>
+        <source>First seen: %1</source>
+        <translation>Rilevato dal: %1</translation>
     </message>
     <message>
         <source>Show on the canvas</source>
-        <translation>Mostra nel disegno</translation>
+        <translation>Mostra nel canvas</translation>
     </message>
 </context>
 <context>
@@ -1848,8 +1963,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Da %1 a %2.</translation>
     </message>
     <message>
-        <source>Without it: %1.</source>
-        <translation>Se non indicato: %1.</translation>
+        <source>Default: %1.</source>
+        <translation>Predefinito: %1.</translation>
     </message>
 </context>
 <context>
@@ -1887,7 +2002,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>non riuscita</translation>
     </message>
     <message>
-        <source>on now</source>
+        <source>active</source>
         <comment>outcome of a run</comment>
         <translation>in corso</translation>
     </message>
@@ -1924,19 +2039,24 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Passi</translation>
     </message>
     <message>
-        <source>Time taken</source>
+        <source>Duration</source>
         <translation>Durata</translation>
+    </message>
+    <message>
+        <source>verification failed</source>
+        <comment>outcome of a run</comment>
+        <translation>verifica non riuscita</translation>
     </message>
 </context>
 <context>
     <name>castello::HistoryPanel</name>
     <message>
-        <source>The newest run did not come to its end</source>
-        <translation>L&apos;esecuzione più recente non è arrivata alla fine</translation>
+        <source>The last run did not finish</source>
+        <translation>L&apos;ultima esecuzione non è stata completata</translation>
     </message>
     <message>
-        <source>Resume looks at what is there, shows what is left, asks, and goes on.</source>
-        <translation>Riprendi controlla che cosa c&apos;è, mostra che cosa resta, chiede conferma e prosegue.</translation>
+        <source>Resume checks the state, shows what is left, asks, and continues.</source>
+        <translation>Riprendi verifica lo stato, mostra che cosa resta, chiede conferma e prosegue.</translation>
     </message>
     <message>
         <source>No run yet</source>
@@ -1958,8 +2078,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
 <context>
     <name>castello::Http</name>
     <message>
-        <source>%1 sends us in a circle; try again later.</source>
-        <translation>%1 ci manda in tondo; riprova più tardi.</translation>
+        <source>%1 redirects in a loop; try again later.</source>
+        <translation>%1 reindirizza in loop; riprova più tardi.</translation>
     </message>
     <message>
         <source>it has no address yet</source>
@@ -1997,7 +2117,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::Import</name>
     <message>
         <source>has no counterpart in a castle; a patch may say it</source>
-        <translation>non ha un corrispondente in un castello; può dirlo una modifica</translation>
+        <translation>non ha un corrispondente in un castello; può dirlo una patch</translation>
     </message>
     <message>
         <source>the castle brings no pod network; have Flux install yours</source>
@@ -2049,11 +2169,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>is no part of a machine config</source>
-        <translation>non è parte di una configurazione di macchina</translation>
+        <translation>non è parte di una machine config</translation>
     </message>
     <message>
         <source>may be a secret, and a castle is no place for one; look at it, and write a patch if it is none</source>
-        <translation>può essere un segreto, e un castello non è il posto per i segreti; guardalo, e scrivi una modifica se non lo è</translation>
+        <translation>può essere un segreto, e un castello non è il posto per i segreti; guardalo, e scrivi una patch se non lo è</translation>
     </message>
     <message>
         <source>a machine has one address in each network</source>
@@ -2148,7 +2268,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>machine config</source>
-        <translation>configurazione della macchina</translation>
+        <translation>machine config</translation>
     </message>
     <message>
         <source>the configs have documents of a later Talos</source>
@@ -2164,7 +2284,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>a new one, so no VM that lives is the castle&apos;s; see “castello adopt”, or where Castello made them, set the id from their notes</source>
-        <translation>uno nuovo, quindi nessuna VM in vita è del castello; vedi “castello adopt” oppure, se le ha create Castello, imposta l’id scritto nelle loro note</translation>
+        <translation>uno nuovo, quindi nessuna VM esistente è del castello; vedi “castello adopt” oppure, se le ha create Castello, imposta l’id scritto nelle loro note</translation>
     </message>
     <message>
         <source>the image has %1, which a castle has for Longhorn; set the version that runs</source>
@@ -2236,7 +2356,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>is no machine of the living cluster</source>
-        <translation>non è una macchina del cluster in vita</translation>
+        <translation>non è una macchina del cluster in funzione</translation>
     </message>
     <message>
         <source>%1 has this address too</source>
@@ -2359,7 +2479,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Tralasciato</translation>
     </message>
     <message>
-        <source>Passed by</source>
+        <source>Skipped</source>
         <translation>Saltato</translation>
     </message>
     <message>
@@ -2608,8 +2728,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Importazione</translation>
     </message>
     <message>
-        <source>This is how the castle comes of your cluster. Nothing is saved or deployed yet; look at what was assumed and left out.</source>
-        <translation>Così il castello nasce dal tuo cluster. Non è ancora stato salvato né creato nulla; controlla ciò che è stato supposto e tralasciato.</translation>
+        <source>This castle was imported from your cluster. Nothing is saved or deployed yet; review what was assumed and left out.</source>
+        <translation>Questo castello è importato dal tuo cluster. Ancora nessun salvataggio né deploy; controlla ciò che è stato supposto e tralasciato.</translation>
     </message>
     <message>
         <source>What was read, assumed and left out</source>
@@ -2664,15 +2784,15 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
-        <translation>Al momento il testo del castello non è leggibile. Correggerlo nella vista testo, poi riprendere qui le modifiche.</translation>
+        <translation>Al momento il testo del castello non è leggibile. Correggilo nella vista testo, poi riprendi qui le modifiche.</translation>
     </message>
     <message>
         <source>Takes %1 out of the castle; can be undone</source>
         <translation>Toglie %1 dal castello; si può annullare</translation>
     </message>
     <message>
-        <source>Adds another one like %1</source>
-        <translation>Ne aggiunge un altro come %1</translation>
+        <source>Duplicates %1</source>
+        <translation>Duplica %1</translation>
     </message>
     <message>
         <source>Re&amp;move</source>
@@ -2682,12 +2802,24 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>Shows it in the provider&apos;s own web interface, in the browser</source>
         <translation>Lo mostra nell&apos;interfaccia web del provider, nel browser</translation>
     </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Avanzate</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Impostazioni</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Salute</translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
     <message>
         <source>“%1” is not an IP address; write it in full, for example 192.168.1.10 or fd00::10</source>
-        <translation>“%1” non è un indirizzo IP; scriverlo per intero, per esempio 192.168.1.10 o fd00::10</translation>
+        <translation>“%1” non è un indirizzo IP; scrivilo per intero, per esempio 192.168.1.10 o fd00::10</translation>
     </message>
 </context>
 <context>
@@ -2715,14 +2847,14 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::Journal</name>
     <message>
         <source>the journal in %1 cannot be written, so nothing more is started; make room there, or make the folder writable, and run again</source>
-        <translation>il journal in %1 non si può scrivere, quindi non viene avviato altro; liberare spazio o rendere scrivibile la cartella, poi eseguire di nuovo</translation>
+        <translation>il journal in %1 non si può scrivere, quindi non viene avviato altro; libera spazio o rendi scrivibile la cartella, poi esegui di nuovo</translation>
     </message>
 </context>
 <context>
     <name>castello::KeyStore</name>
     <message>
         <source>store it with “castello secret set %1”</source>
-        <translation>salvarla con “castello secret set %1”</translation>
+        <translation>salvala con “castello secret set %1”</translation>
     </message>
 </context>
 <context>
@@ -2763,7 +2895,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The lab does not answer; start it again.</source>
-        <translation>Il lab non risponde; riavviarlo.</translation>
+        <translation>Il lab non risponde; riavvialo.</translation>
     </message>
     <message>
         <source>The question to the lab was cancelled.</source>
@@ -2779,11 +2911,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The lab %1 cannot be started; build or install it beside castello.</source>
-        <translation>Il lab %1 non si può avviare; compilarlo o installarlo accanto a castello.</translation>
+        <translation>Il lab %1 non si può avviare; compilalo o installalo accanto a castello.</translation>
     </message>
     <message>
         <source>The running lab is of version %1; stop it with &quot;castello lab stop&quot;.</source>
-        <translation>Il lab in esecuzione è di versione %1; fermarlo con &quot;castello lab stop&quot;.</translation>
+        <translation>Il lab in esecuzione è di versione %1; fermalo con &quot;castello lab stop&quot;.</translation>
     </message>
     <message>
         <source>The lab does not answer; its log is %1.</source>
@@ -2802,34 +2934,34 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::Lifetime</name>
     <message>
         <source>“%1” is no length of time; write a whole number with m, h or d for minutes, hours or days, for example 12h</source>
-        <translation>“%1” non è una durata; scrivere un numero intero con m, h o d per minuti, ore o giorni, ad esempio 12h</translation>
+        <translation>“%1” non è una durata; scrivi un numero intero con m, h o d per minuti, ore o giorni, ad esempio 12h</translation>
     </message>
 </context>
 <context>
     <name>castello::LifetimeNotice</name>
     <message>
-        <source>%1 was to live until %2. Its time is over.</source>
-        <translation>%1 doveva vivere fino al %2. Il suo tempo è scaduto.</translation>
+        <source>%1 expired on %2.</source>
+        <translation>%1 è scaduto il %2.</translation>
     </message>
     <message>
-        <source>%1 is to live until %2.</source>
-        <translation>%1 deve vivere fino al %2.</translation>
+        <source>%1 expires on %2.</source>
+        <translation>%1 scade il %2.</translation>
     </message>
     <message>
         <source>De&amp;stroy…</source>
         <translation>Di&amp;struggi…</translation>
     </message>
     <message>
-        <source>&amp;Let it live on</source>
-        <translation>&amp;Lascialo vivere</translation>
+        <source>Extend &amp;lifetime</source>
+        <translation>Pro&amp;lunga la durata</translation>
     </message>
     <message>
-        <source>Let the castle live on</source>
-        <translation>Prolunga la vita del castello</translation>
+        <source>Extend the lifetime</source>
+        <translation>Prolunga la durata del castello</translation>
     </message>
     <message>
-        <source>%1 may live for %2 now. Save it, so that whoever looks at the file knows.</source>
-        <translation>%1 ora può vivere per %2. Salvarlo, così lo sa anche chi legge il file.</translation>
+        <source>The lifetime of %1 is now %2. Save it, so that the file says so too.</source>
+        <translation>La durata di %1 ora è %2. Salvalo, così risulta anche nel file.</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -2837,7 +2969,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Time goes %1 times faster in the lab.</source>
-        <translation>Nel laboratorio il tempo scorre %1 volte più veloce.</translation>
+        <translation>Nel lab il tempo scorre %1 volte più veloce.</translation>
     </message>
 </context>
 <context>
@@ -2851,7 +2983,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Suggerimenti (Alt+Giù nel campo)</translation>
     </message>
     <message>
-        <source>different</source>
+        <source>mixed</source>
         <translation>valori diversi</translation>
     </message>
 </context>
@@ -2859,7 +2991,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::LivingPanel</name>
     <message>
         <source>Shows only what concerns the item that is selected on the canvas</source>
-        <translation>Mostra solo ciò che riguarda l’elemento selezionato nel disegno</translation>
+        <translation>Mostra solo ciò che riguarda l’elemento selezionato nel canvas</translation>
     </message>
     <message>
         <source>Only %1</source>
@@ -2870,8 +3002,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Filtra</translation>
     </message>
     <message>
-        <source>Castello cannot look into the castle</source>
-        <translation>Castello non riesce a guardare nel castello</translation>
+        <source>Castello cannot query the castle</source>
+        <translation>Castello non riesce a interrogare il castello</translation>
     </message>
     <message>
         <source>Try again</source>
@@ -2886,7 +3018,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>C&amp;onnect</source>
-        <translation>C&amp;ollegare</translation>
+        <translation>C&amp;onnetti</translation>
     </message>
     <message>
         <source>No token yet? &amp;Commands that make one</source>
@@ -2894,7 +3026,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>API token: only the rights that you give it</source>
-        <translation>Token API: solo i diritti che gli si danno</translation>
+        <translation>Token API: solo i permessi che gli dai</translation>
     </message>
     <message>
         <source>User and password</source>
@@ -2929,8 +3061,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>UTENTE@REALM!NOME, come lo elenca Proxmox in Permissions, API Tokens</translation>
     </message>
     <message>
-        <source>A code of the second factor is asked for later</source>
-        <translation>Un codice del secondo fattore viene chiesto dopo</translation>
+        <source>A two-factor code is requested later</source>
+        <translation>Il codice a due fattori viene chiesto dopo</translation>
     </message>
     <message>
         <source>Proxmox shows it once, when the token is made</source>
@@ -2941,12 +3073,12 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Conservato come “%1” (%2), mai nel castello. Vuoto: quello che vi è già conservato.</translation>
     </message>
     <message>
-        <source>A code of the second factor is asked for when it is needed and never kept.</source>
-        <translation>Un codice del secondo fattore viene chiesto quando serve e mai conservato.</translation>
+        <source>A two-factor code is requested when needed and never stored.</source>
+        <translation>Il codice a due fattori viene chiesto quando serve e non viene mai salvato.</translation>
     </message>
     <message>
         <source>Run these as root in a shell of a host (in the web interface: the host, Shell). The token&apos;s secret is printed once, as “value”. The rights are no more than a deploy needs; run them again after changing what is chosen below.</source>
-        <translation>Da eseguire come root in una shell di un host (nell&apos;interfaccia web: l&apos;host, Shell). Il segreto del token viene stampato una sola volta, come “value”. I diritti sono solo quelli che servono a un deploy; eseguirli di nuovo dopo aver cambiato le scelte qui sotto.</translation>
+        <translation>Da eseguire come root in una shell di un host (nell&apos;interfaccia web: l&apos;host, Shell). Il segreto del token viene stampato una sola volta, come “value”. I permessi sono solo quelli che servono a un deploy; eseguili di nuovo dopo aver cambiato le scelte qui sotto.</translation>
     </message>
 </context>
 <context>
@@ -2976,7 +3108,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Mostra solo le righe con questo testo</translation>
     </message>
     <message>
-        <source>Whose log</source>
+        <source>Source</source>
         <translation>Origine del log</translation>
     </message>
     <message>
@@ -2988,8 +3120,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>In attesa del log…</translation>
     </message>
     <message>
-        <source>The log broke off, and is asked for again: %1</source>
-        <translation>Il log si è interrotto, e viene richiesto di nuovo: %1</translation>
+        <source>The log was interrupted; reconnecting: %1</source>
+        <translation>Log interrotto; riconnessione in corso: %1</translation>
     </message>
     <message>
         <source>The log ends here.</source>
@@ -3022,12 +3154,16 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <source>%1 cannot be written: %2</source>
         <translation>%1 non si può scrivere: %2</translation>
     </message>
+    <message>
+        <source>The log was not saved</source>
+        <translation>Il log non è stato salvato</translation>
+    </message>
 </context>
 <context>
     <name>castello::MacAddress</name>
     <message>
         <source>“%1” is not the hardware address of a network card; write six pairs of hexadecimal digits, for example BC:24:11:00:01:55</source>
-        <translation>“%1” non è l&apos;indirizzo hardware di una scheda di rete; scrivere sei coppie di cifre esadecimali, per esempio BC:24:11:00:01:55</translation>
+        <translation>“%1” non è l&apos;indirizzo hardware di una scheda di rete; scrivi sei coppie di cifre esadecimali, per esempio BC:24:11:00:01:55</translation>
     </message>
 </context>
 <context>
@@ -3065,7 +3201,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>&amp;Redo</source>
-        <translation>&amp;Rifai</translation>
+        <translation>&amp;Ripeti</translation>
     </message>
     <message>
         <source>Se&amp;ttings…</source>
@@ -3133,7 +3269,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>This is a sample. Press Deploy to rehearse it: nothing leaves this computer.</source>
-        <translation>Questo è un esempio. Premere Deploy per provarlo: nulla lascia questo computer.</translation>
+        <translation>Questo è un esempio. Premi Deploy per provarlo: nulla lascia questo computer.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -3149,11 +3285,11 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Nothing to redo</source>
-        <translation>Niente da rifare</translation>
+        <translation>Niente da ripetere</translation>
     </message>
     <message>
         <source>Open a castle first</source>
-        <translation>Prima aprire un castello</translation>
+        <translation>Prima apri un castello</translation>
     </message>
     <message>
         <source>Go back to the castle first</source>
@@ -3164,26 +3300,37 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Ri&amp;prendi…</translation>
     </message>
     <message>
-        <source>The last rehearsal of this castle did not come to its end. Resume shows what is left to do for the castle as it is drawn now, asks, and does it.</source>
-        <translation>L&apos;ultima prova di questo castello non è arrivata alla fine. Riprendi mostra che cosa resta da fare per il castello com&apos;è disegnato ora, chiede conferma e lo fa.</translation>
+        <source>The last rehearsal of this castle did not finish. Resume shows what is left to do for the castle as it is now, asks, and does it.</source>
+        <translation>L&apos;ultima prova di questo castello non è stata completata. Riprendi mostra che cosa resta da fare per il castello com&apos;è ora, chiede conferma e lo fa.</translation>
     </message>
     <message>
-        <source>The last run of this castle at its providers did not come to its end. Resume shows what is left to do for the castle as it is drawn now, asks, and does it.</source>
-        <translation>L&apos;ultima esecuzione di questo castello presso i suoi provider non è arrivata alla fine. Riprendi mostra che cosa resta da fare per il castello com&apos;è disegnato ora, chiede conferma e lo fa.</translation>
+        <source>The last run of this castle at its providers did not finish. Resume shows what is left to do for the castle as it is now, asks, and does it.</source>
+        <translation>L&apos;ultima esecuzione di questo castello sui suoi provider non è stata completata. Riprendi mostra che cosa resta da fare per il castello com&apos;è ora, chiede conferma e lo fa.</translation>
+    </message>
+    <message>
+        <source>Settings…</source>
+        <translation>Impostazioni…</translation>
     </message>
 </context>
 <context>
     <name>castello::Mebibytes</name>
     <message>
         <source>“%1” is not an amount; write a whole number with MiB, GiB or TiB, for example 8GiB</source>
-        <translation>“%1” non è una quantità; scrivere un numero intero con MiB, GiB o TiB, per esempio 8GiB</translation>
+        <translation>“%1” non è una quantità; scrivi un numero intero con MiB, GiB o TiB, per esempio 8GiB</translation>
     </message>
 </context>
 <context>
     <name>castello::MessageBar</name>
     <message>
-        <source>Put this message away</source>
+        <source>Dismiss this message</source>
         <translation>Chiudi questo messaggio</translation>
+    </message>
+</context>
+<context>
+    <name>castello::NowBox</name>
+    <message>
+        <source>Now</source>
+        <translation>Ora</translation>
     </message>
 </context>
 <context>
@@ -3193,8 +3340,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>3  Che cosa usa il castello</translation>
     </message>
     <message>
-        <source>Trust the server&apos;s own authorit&amp;y from now on</source>
-        <translation>D&apos;ora in poi fidarsi dell&apos;autorità propria del ser&amp;ver</translation>
+        <source>Trust the server&apos;s certificate authorit&amp;y</source>
+        <translation>Fidati della CA del ser&amp;ver</translation>
     </message>
     <message>
         <source>Hosts for the castle</source>
@@ -3210,7 +3357,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Every machine of the castle is in this resource pool; one of its own keeps rights narrow</source>
-        <translation>Ogni macchina del castello sta in questo pool di risorse; uno proprio tiene stretti i diritti</translation>
+        <translation>Ogni macchina del castello sta in questo pool di risorse; un pool dedicato limita i permessi</translation>
     </message>
     <message>
         <source>&amp;Disks on</source>
@@ -3218,7 +3365,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>Storage for the machines&apos; disks</source>
-        <translation>Archivio per i dischi delle macchine</translation>
+        <translation>Storage per i dischi delle macchine</translation>
     </message>
     <message>
         <source>I&amp;mages on</source>
@@ -3237,8 +3384,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Bridge o rete virtuale di Proxmox che porta a questa rete</translation>
     </message>
     <message>
-        <source>%1, not online</source>
-        <translation>%1, non in linea</translation>
+        <source>%1, offline</source>
+        <translation>%1, offline</translation>
     </message>
     <message numerus="yes">
         <source>%1, %n core(s), %2</source>
@@ -3249,7 +3396,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The token is shown no storage of these hosts: it lacks the rights, or they share none. Write the names, and see below.</source>
-        <translation>Al token non viene mostrato alcun archivio di questi host: gli mancano i diritti, o non ne hanno in comune. Scrivere i nomi e guardare sotto.</translation>
+        <translation>Al token non viene mostrato alcuno storage di questi host: gli mancano i permessi, o non ne hanno in comune. Scrivi i nomi e guarda sotto.</translation>
     </message>
     <message>
         <source>%1 has %2 free.</source>
@@ -3268,7 +3415,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::OpenSite</name>
     <message>
         <source>the lab does not play %1, so this castle cannot be rehearsed</source>
-        <translation>il laboratorio non simula %1, quindi questo castello non si può provare</translation>
+        <translation>il lab non simula %1, quindi questo castello non si può provare</translation>
     </message>
 </context>
 <context>
@@ -3278,8 +3425,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>&amp;Riavvia…</translation>
     </message>
     <message>
-        <source>Drains and restarts the machine, or begins a rollout of the workload</source>
-        <translation>Fa il drain della macchina e la riavvia, o avvia un rollout del workload</translation>
+        <source>Drains and restarts the machine, or restarts the workload&apos;s pods</source>
+        <translation>Fa il drain della macchina e la riavvia, o riavvia i pod del workload</translation>
     </message>
     <message>
         <source>&amp;Cordon…</source>
@@ -3314,7 +3461,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>Imposta le repliche di un Deployment o di uno StatefulSet</translation>
     </message>
     <message>
-        <source>“%1” is still going on. Close all the same?</source>
+        <source>“%1” is still running. Close anyway?</source>
         <translation>“%1” è ancora in corso. Chiudere lo stesso?</translation>
     </message>
     <message>
@@ -3326,7 +3473,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>&amp;Interrompi e chiudi</translation>
     </message>
     <message>
-        <source>Wait for the operation that is going on, or stop it</source>
+        <source>Wait for the current operation, or stop it</source>
         <translation>Attendi l’operazione in corso, o interrompila</translation>
     </message>
     <message>
@@ -3351,7 +3498,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>%1, in the lab?</source>
-        <translation>%1, nel laboratorio?</translation>
+        <translation>%1, nel lab?</translation>
     </message>
     <message>
         <source>%1, in %2?</source>
@@ -3359,8 +3506,8 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
         <translation>%1, in %2?</translation>
     </message>
     <message>
-        <source>Looking at what would happen…</source>
-        <translation>Verifica di ciò che accadrebbe…</translation>
+        <source>Checking the impact…</source>
+        <translation>Verifica dell&apos;impatto…</translation>
     </message>
     <message>
         <source>Done: %1</source>
@@ -3375,7 +3522,7 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     <name>castello::OutlinePanel</name>
     <message>
         <source>&amp;Show on the canvas	Enter</source>
-        <translation>Mo&amp;stra nell&apos;area di disegno	Invio</translation>
+        <translation>Mo&amp;stra nel canvas	Invio</translation>
     </message>
     <message>
         <source>&amp;Edit	F2</source>
@@ -3413,23 +3560,23 @@ Non invia da nessuna parte informazioni su chi lo usa. Licenza: Apache 2.0.</tra
     </message>
     <message>
         <source>The text has errors; fix them first.</source>
-        <translation>Il testo contiene errori; correggerli prima.</translation>
+        <translation>Il testo contiene errori; correggili prima.</translation>
     </message>
 </context>
 <context>
     <name>castello::PaletteTile</name>
     <message>
         <source>%1
-Drag it onto the canvas, or press Enter.</source>
-        <translation>%1
-Trascinare sull&apos;area di disegno o premere Invio.</translation>
-    </message>
-    <message>
-        <source>%1
 %2</source>
         <comment>what it is, and why it cannot be added</comment>
         <translation>%1
 %2</translation>
+    </message>
+    <message>
+        <source>%1
+Click to add it, or drag it onto the canvas.</source>
+        <translation>%1
+Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     </message>
 </context>
 <context>
@@ -3452,7 +3599,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Canvas</source>
-        <translation>Disegno</translation>
+        <translation>Canvas</translation>
     </message>
     <message>
         <source>Go to %1</source>
@@ -3468,7 +3615,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <name>castello::PassphrasePrompt</name>
     <message>
         <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
-        <translation>il file delle chiavi non esiste; scegliere un altro archivio delle chiavi nelle impostazioni, o creare il file con “castello secret set NAME --keys file:PATH”</translation>
+        <translation>il file delle chiavi non esiste; scegli un altro archivio delle chiavi nelle impostazioni, o crea il file con “castello secret set NAME --keys file:PATH”</translation>
     </message>
     <message>
         <source>no passphrase was given</source>
@@ -3479,7 +3626,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <name>castello::Pki</name>
     <message>
         <source>this is not an unencrypted private key in PEM form; give the key as Talos or openssl writes it</source>
-        <translation>questa non è una chiave privata non cifrata in formato PEM; indicare la chiave come la scrivono Talos o openssl</translation>
+        <translation>questa non è una chiave privata non cifrata in formato PEM; indica la chiave come la scrivono Talos o openssl</translation>
     </message>
     <message>
         <source>this is not a certificate in PEM form</source>
@@ -3498,11 +3645,11 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <name>castello::Plan</name>
     <message>
         <source>the plan is damaged; make it again</source>
-        <translation>il piano è danneggiato; rifarlo</translation>
+        <translation>il piano è danneggiato; rifallo</translation>
     </message>
     <message>
         <source>this is no plan that Castello can read; make it again</source>
-        <translation>questo non è un piano che Castello possa leggere; rifarlo</translation>
+        <translation>questo non è un piano che Castello possa leggere; rifallo</translation>
     </message>
 </context>
 <context>
@@ -3528,8 +3675,8 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Questo piano non è aggiornato</translation>
     </message>
     <message>
-        <source>The castle or the world has changed since. It is shown, but cannot be run.</source>
-        <translation>Nel frattempo il castello o la situazione reale sono cambiati. Il piano viene mostrato, ma non si può eseguire.</translation>
+        <source>The castle or the cluster has changed since. It is shown, but cannot be run.</source>
+        <translation>Nel frattempo il castello o il cluster è cambiato. Il piano viene mostrato, ma non si può eseguire.</translation>
     </message>
     <message>
         <source>&amp;Plan again</source>
@@ -3556,10 +3703,6 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>&amp;Deploy…</translation>
     </message>
     <message>
-        <source>Asks for the castle&apos;s name, then carries out this plan</source>
-        <translation>Chiede il nome del castello, poi esegue questo piano</translation>
-    </message>
-    <message>
         <source>Asks, then carries out this plan</source>
         <translation>Chiede conferma, poi esegue questo piano</translation>
     </message>
@@ -3568,8 +3711,8 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Pianificazione in corso…</translation>
     </message>
     <message>
-        <source>Looking at what exists and comparing it with the castle. Nothing is changed.</source>
-        <translation>Esame di ciò che esiste e confronto con il castello. Non viene modificato nulla.</translation>
+        <source>Comparing the current state with the castle. Nothing is changed.</source>
+        <translation>Confronto dello stato attuale con il castello. Non viene modificato nulla.</translation>
     </message>
     <message>
         <source>Stopping…</source>
@@ -3648,7 +3791,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>machine config</source>
-        <translation>configurazione della macchina</translation>
+        <translation>machine config</translation>
     </message>
     <message>
         <source>changed settings</source>
@@ -3666,10 +3809,10 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
 <context>
     <name>castello::PlanRunner</name>
     <message numerus="yes">
-        <source>given up after %n minute(s); look at the machine, then run again to go on from here</source>
+        <source>timed out after %n minute(s); check the machine, then run again to resume</source>
         <translation>
-            <numerusform>abbandonato dopo %n minuto; controllare la macchina, poi eseguire di nuovo per riprendere da qui</numerusform>
-            <numerusform>abbandonato dopo %n minuti; controllare la macchina, poi eseguire di nuovo per riprendere da qui</numerusform>
+            <numerusform>timeout dopo %n minuto; controlla la macchina, poi esegui di nuovo per riprendere</numerusform>
+            <numerusform>timeout dopo %n minuti; controlla la macchina, poi esegui di nuovo per riprendere</numerusform>
         </translation>
     </message>
     <message>
@@ -3685,11 +3828,11 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>every VMID from %1 to %2 is taken, so there is none for %3; make “vmids” of group “%4” larger</source>
-        <translation>tutti i VMID da %1 a %2 sono occupati, quindi non ce n&apos;è per %3; ampliare “vmids” del gruppo “%4”</translation>
+        <translation>tutti i VMID da %1 a %2 sono occupati, quindi non ce n&apos;è per %3; amplia “vmids” del gruppo “%4”</translation>
     </message>
     <message>
         <source>VM %1 on %2 could not be read and may be of this castle, so it stays; see that its host answers, and destroy again</source>
-        <translation>La VM %1 su %2 non è leggibile e potrebbe essere di questo castello, quindi resta; verificare che il suo host risponda e ripetere la distruzione</translation>
+        <translation>La VM %1 su %2 non è leggibile e potrebbe essere di questo castello, quindi resta; verifica che il suo host risponda e ripeti la distruzione</translation>
     </message>
     <message>
         <source>etcd knows its members by their addresses</source>
@@ -3700,8 +3843,8 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>viene riavviata</translation>
     </message>
     <message>
-        <source>No changes: the world is as the castle says.</source>
-        <translation>Nessuna modifica: il mondo è come dice il castello.</translation>
+        <source>No changes: everything is up to date.</source>
+        <translation>Nessuna modifica: è tutto aggiornato.</translation>
     </message>
     <message>
         <source>%1 to create, %2 to change, %3 to destroy</source>
@@ -3828,7 +3971,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
 <context>
     <name>castello::ProblemsPanel</name>
     <message>
-        <source>Show errors: they stand in the way of a deploy</source>
+        <source>Show errors: they block a deploy</source>
         <translation>Mostra gli errori: impediscono il deploy</translation>
     </message>
     <message>
@@ -3836,7 +3979,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Mostra avvisi e suggerimenti</translation>
     </message>
     <message>
-        <source>Fix &amp;all that can be</source>
+        <source>Fix &amp;all</source>
         <translation>Correggi &amp;tutto il possibile</translation>
     </message>
     <message numerus="yes">
@@ -3855,7 +3998,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Choose a problem to read why it is one and what to do.</source>
-        <translation>Scegliere un problema per leggerne il motivo e che cosa fare.</translation>
+        <translation>Scegli un problema per leggerne il motivo e che cosa fare.</translation>
     </message>
     <message>
         <source>&amp;Show item</source>
@@ -3885,7 +4028,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     <name>castello::ProcessSecurity</name>
     <message>
         <source>crash dumps could not be switched off, so secrets might end in one; run Castello outside of the sandbox that forbids it</source>
-        <translation>impossibile disattivare i crash dump, quindi dei segreti potrebbero finirvi; eseguire Castello fuori dalla sandbox che lo impedisce</translation>
+        <translation>impossibile disattivare i crash dump, quindi dei segreti potrebbero finirvi; esegui Castello fuori dalla sandbox che lo impedisce</translation>
     </message>
 </context>
 <context>
@@ -3896,7 +4039,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Connect to Proxmox VE</source>
-        <translation>Collegarsi a Proxmox VE</translation>
+        <translation>Connetti a Proxmox VE</translation>
     </message>
     <message>
         <source>What the castle calls this Proxmox; hosts are home/pve</source>
@@ -3912,31 +4055,27 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Import hosts to the can&amp;vas</source>
-        <translation>Im&amp;portare gli host nel disegno</translation>
+        <translation>Im&amp;porta gli host nel canvas</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>Annulla</translation>
     </message>
     <message>
-        <source>Looking at the server&apos;s certificate…</source>
+        <source>Checking the server&apos;s certificate…</source>
         <translation>Lettura del certificato del server…</translation>
     </message>
     <message>
-        <source>Asking what the server has…</source>
-        <translation>Richiesta di ciò che il server ha…</translation>
+        <source>Querying the server…</source>
+        <translation>Interrogazione del server…</translation>
     </message>
     <message>
-        <source>Keeping the credentials…</source>
+        <source>Saving the credentials…</source>
         <translation>Salvataggio delle credenziali…</translation>
     </message>
     <message>
         <source>This is not an address; write it like 192.168.1.10 or https://pve.lan:8006</source>
-        <translation>Questo non è un indirizzo; scriverlo come 192.168.1.10 o https://pve.lan:8006</translation>
-    </message>
-    <message>
-        <source>Credentials of another server</source>
-        <translation>Credenziali di un altro server</translation>
+        <translation>Questo non è un indirizzo; scrivilo come 192.168.1.10 o https://pve.lan:8006</translation>
     </message>
     <message>
         <source>Send “%1” to %2, too?</source>
@@ -3959,14 +4098,14 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>This server runs Proxmox VE %1, which knows no rights on bridges, answers other calls in another way and gets no security updates any more; update it to 8.0 or later.</source>
-        <translation>Questo server usa Proxmox VE %1, che non conosce diritti sui bridge, risponde ad altre chiamate in modo diverso e non riceve più aggiornamenti di sicurezza; aggiornarlo alla 8.0 o successiva.</translation>
+        <translation>Questo server usa Proxmox VE %1, che non conosce permessi sui bridge, risponde ad altre chiamate in modo diverso e non riceve più aggiornamenti di sicurezza; aggiornalo alla 8.0 o successiva.</translation>
     </message>
 </context>
 <context>
     <name>castello::Recovery</name>
     <message>
         <source>%1 cannot be written, so nothing was begun; make room there, or make the folder writable</source>
-        <translation>%1 non si può scrivere, quindi non è stato iniziato nulla; fare spazio, o rendere scrivibile la cartella</translation>
+        <translation>%1 non si può scrivere, quindi non è stato iniziato nulla; fai spazio, o rendi scrivibile la cartella</translation>
     </message>
 </context>
 <context>
@@ -3976,12 +4115,12 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Recupera il lavoro non salvato</translation>
     </message>
     <message>
-        <source>Castello ended before a castle that was never saved could be. This is how it stood at %1.</source>
-        <translation>Castello è terminato prima che fosse possibile salvare un castello mai salvato. Questo è il suo ultimo stato noto (%1).</translation>
+        <source>Castello quit before a new castle was saved. This is its state at %1.</source>
+        <translation>Castello si è chiuso prima che un nuovo castello fosse salvato. Questo è il suo ultimo stato noto (%1).</translation>
     </message>
     <message>
-        <source>Castello ended before the changes to “%1” were saved. This is what was changed until %2.</source>
-        <translation>Castello è terminato prima che le modifiche a “%1” fossero salvate. Queste sono le ultime modifiche note (%2).</translation>
+        <source>Castello quit before the changes to “%1” were saved. These are the changes up to %2.</source>
+        <translation>Castello si è chiuso prima che le modifiche a “%1” fossero salvate. Queste sono le ultime modifiche note (%2).</translation>
     </message>
     <message>
         <source>&amp;Recover</source>
@@ -4056,7 +4195,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>a processor type on which Talos does not run</source>
-        <translation>un tipo di processore su cui Talos non funziona</translation>
+        <translation>un tipo di CPU su cui Talos non funziona</translation>
     </message>
     <message>
         <source>a name that Talos refuses</source>
@@ -4072,7 +4211,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>an endpoint address that is not the only control plane&apos;s</source>
-        <translation>un indirizzo di accesso che non è quello dell’unico control plane</translation>
+        <translation>un indirizzo dell’endpoint che non è quello dell’unico control plane</translation>
     </message>
     <message>
         <source>a castle whose API has no address</source>
@@ -4120,7 +4259,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>linked clones of no template</source>
-        <translation>cloni collegati senza un template</translation>
+        <translation>linked clone senza un template</translation>
     </message>
     <message>
         <source>Longhorn without a data disk</source>
@@ -4160,11 +4299,11 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>a patch that cannot be read from its file</source>
-        <translation>una modifica che non si legge dal suo file</translation>
+        <translation>una patch che non si legge dal suo file</translation>
     </message>
     <message>
         <source>a patch of theirs that reaches workers</source>
-        <translation>una modifica per i control plane che arriva ai worker</translation>
+        <translation>una patch per i control plane che arriva ai worker</translation>
     </message>
     <message>
         <source>fewer parts of the pod network than machines</source>
@@ -4172,7 +4311,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>a load balancer pool in no network</source>
-        <translation>un pool del bilanciatore in nessuna rete</translation>
+        <translation>un pool del load balancer in nessuna rete</translation>
     </message>
     <message>
         <source>text that is no certificate</source>
@@ -4272,7 +4411,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>machines on several networks with a gateway, of which none has the endpoint</source>
-        <translation>macchine su più reti con un gateway, nessuna delle quali ha l’accesso al cluster</translation>
+        <translation>macchine su più reti con un gateway, nessuna delle quali ha l’endpoint del cluster</translation>
     </message>
     <message>
         <source>an application&apos;s web address that is none, or that leads nowhere</source>
@@ -4296,7 +4435,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>an application that follows a branch whose versions Flux cannot write</source>
-        <translation>un&apos;applicazione che segue un ramo le cui versioni Flux non può scrivere</translation>
+        <translation>un&apos;applicazione che segue un branch le cui versioni Flux non può scrivere</translation>
     </message>
     <message>
         <source>an endpoint that is no host name</source>
@@ -4320,7 +4459,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>a network whose IPv6 half is none, or has no room for its machines</source>
-        <translation>una rete la cui metà IPv6 non è tale, o non ha posto per le sue macchine</translation>
+        <translation>una rete la cui subnet IPv6 non è tale, o non ha posto per le sue macchine</translation>
     </message>
     <message>
         <source>IPv6 addresses for pods beyond a /48</source>
@@ -4360,7 +4499,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Longhorn on machines that would isolate their workloads</source>
-        <translation>Longhorn su macchine che isolerebbero i loro carichi</translation>
+        <translation>Longhorn su macchine che isolerebbero i loro workload</translation>
     </message>
     <message>
         <source>alerts whose webhook is not in an entry of the key store for alerts</source>
@@ -4406,8 +4545,8 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>&amp;Verifica</translation>
     </message>
     <message>
-        <source>Shows everything that is wrong or doubtful in the castle</source>
-        <translation>Mostra tutto ciò che nel castello è errato o dubbio</translation>
+        <source>Shows all errors and warnings in the castle</source>
+        <translation>Mostra tutti gli errori e gli avvisi del castello</translation>
     </message>
     <message>
         <source>&amp;Plan</source>
@@ -4422,16 +4561,16 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>&amp;Deploy</translation>
     </message>
     <message>
-        <source>Plans, asks, and makes the world as the castle is drawn</source>
-        <translation>Pianifica, chiede conferma e rende la realtà come il castello disegnato</translation>
+        <source>Plans, asks, and deploys the castle as drawn</source>
+        <translation>Pianifica, chiede conferma ed esegue il deploy del castello disegnato</translation>
     </message>
     <message>
         <source>De&amp;stroy…</source>
         <translation>Di&amp;struggi…</translation>
     </message>
     <message>
-        <source>Plans, asks, and takes away every machine of this castle</source>
-        <translation>Pianifica, chiede conferma ed elimina ogni macchina di questo castello</translation>
+        <source>Plans, asks, and destroys every machine of this castle</source>
+        <translation>Pianifica, chiede conferma e distrugge ogni macchina di questo castello</translation>
     </message>
     <message>
         <source>S&amp;top the run</source>
@@ -4446,30 +4585,30 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>&amp;Riprendi l&apos;esecuzione incompiuta</translation>
     </message>
     <message>
-        <source>Plans what is left of a run that did not come to its end, and carries it out</source>
-        <translation>Pianifica ciò che resta di un&apos;esecuzione non giunta alla fine e lo porta a termine</translation>
+        <source>Plans what is left of an unfinished run, and carries it out</source>
+        <translation>Pianifica ciò che resta di un&apos;esecuzione incompiuta e lo porta a termine</translation>
     </message>
     <message>
-        <source>&amp;Look at the world again</source>
-        <translation>Ricontro&amp;lla il mondo</translation>
+        <source>Refres&amp;h</source>
+        <translation>A&amp;ggiorna</translation>
     </message>
     <message>
-        <source>Asks the provider how the machines stand</source>
+        <source>Asks the provider for the machines&apos; state</source>
         <translation>Chiede al provider lo stato delle macchine</translation>
     </message>
     <message>
         <source>Wait for the current run to end, or stop it</source>
-        <translation>Attendere la fine dell&apos;esecuzione in corso o interromperla</translation>
+        <translation>Attendi la fine dell&apos;esecuzione in corso, o interrompila</translation>
     </message>
     <message>
-        <source>The text is no castle now: correct it first</source>
-        <translation>Il testo al momento non è un castello: prima correggerlo</translation>
+        <source>The text is not a valid castle: fix it first</source>
+        <translation>Il testo non è un castello valido: prima correggilo</translation>
     </message>
     <message numerus="yes">
         <source>Correct %n problem(s) first</source>
         <translation>
-            <numerusform>Correggere prima %n problema</numerusform>
-            <numerusform>Correggere prima %n problemi</numerusform>
+            <numerusform>Correggi prima %n problema</numerusform>
+            <numerusform>Correggi prima %n problemi</numerusform>
         </translation>
     </message>
     <message>
@@ -4514,19 +4653,19 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Reset the la&amp;b…</source>
-        <translation>Azzera il la&amp;boratorio…</translation>
+        <translation>Azzera il la&amp;b…</translation>
     </message>
     <message>
-        <source>Choose the lab as the place first</source>
-        <translation>Prima scegli il laboratorio come luogo</translation>
+        <source>Choose the lab as provider first</source>
+        <translation>Prima scegli il lab come provider</translation>
     </message>
     <message>
         <source>No lab runs; a rehearsal starts it</source>
-        <translation>Nessun laboratorio è attivo; una prova lo avvia</translation>
+        <translation>Nessun lab è attivo; una prova lo avvia</translation>
     </message>
     <message>
-        <source>Shall the lab be emptied?</source>
-        <translation>Svuotare il laboratorio?</translation>
+        <source>Reset the lab?</source>
+        <translation>Azzerare il lab?</translation>
     </message>
     <message>
         <source>Every machine that was rehearsed there is lost, of other castles too. Castle files and real hardware are not touched.</source>
@@ -4538,7 +4677,7 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
     </message>
     <message>
         <source>Takes all that was rehearsed out of the lab, so that its addresses are free again</source>
-        <translation>Toglie dal laboratorio tutto ciò che vi è stato provato, così i suoi indirizzi tornano liberi</translation>
+        <translation>Toglie dal lab tutto ciò che vi è stato provato, così i suoi indirizzi tornano liberi</translation>
     </message>
     <message>
         <source>Second factor</source>
@@ -4553,40 +4692,48 @@ Trascinare sull&apos;area di disegno o premere Invio.</translation>
         <translation>Sospendi l&apos;esec&amp;uzione</translation>
     </message>
     <message>
-        <source>Starts no more steps until the run goes on; what has begun is let finish</source>
-        <translation>Non avvia altri passi finché l&apos;esecuzione non prosegue; ciò che è iniziato viene terminato</translation>
+        <source>Starts no new steps until you continue; running steps finish</source>
+        <translation>Non avvia nuovi passi finché non prosegui; quelli in corso vengono completati</translation>
     </message>
     <message>
-        <source>Go &amp;on with the run</source>
+        <source>C&amp;ontinue the run</source>
         <translation>Pr&amp;osegui l&apos;esecuzione</translation>
     </message>
     <message>
-        <source>Castello is at work. What do you want to do?</source>
-        <translation>Castello è al lavoro. Che cosa fare?</translation>
+        <source>Replace the earlier rehearsal?</source>
+        <translation>Sostituire la prova precedente?</translation>
+    </message>
+    <message>
+        <source>Its simulated machines have the addresses that “%1” needs. Replacing removes every rehearsal from the lab, then deploys. Castle files and real hardware are not touched.</source>
+        <translation>Le sue macchine simulate hanno gli indirizzi che servono a “%1”. La sostituzione rimuove tutte le prove dal lab, poi fa il deploy. I file dei castelli e l&apos;hardware reale non vengono toccati.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace and deploy</source>
+        <translation>&amp;Sostituisci e fai il deploy</translation>
     </message>
 </context>
 <context>
     <name>castello::RunController</name>
     <message>
         <source>This castle is a sample or was never saved. Save it as your own castle: that gives it an identity of its own.</source>
-        <translation>Questo castello è un esempio o non è mai stato salvato. Salvarlo come castello proprio: così avrà una sua identità.</translation>
+        <translation>Questo castello è un esempio o non è mai stato salvato. Salvalo come tuo castello: così avrà una sua identità.</translation>
     </message>
     <message numerus="yes">
-        <source>%n thing(s) stand in the way of this castle; nothing was done. See Problems.</source>
+        <source>%n problem(s) block this castle; nothing was done. See Problems.</source>
         <translation>
-            <numerusform>%n cosa ostacola questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
-            <numerusform>%n cose ostacolano questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
+            <numerusform>%n problema blocca questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
+            <numerusform>%n problemi bloccano questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
         </translation>
     </message>
     <message>
         <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
-        <translation>Il castello non ha ancora un provider: collegarsi a %1, nel menu Castello.</translation>
+        <translation>Il castello non ha ancora un provider: connettiti a %1, dal menu Castello.</translation>
     </message>
     <message numerus="yes">
         <source>The castle has %n error(s); fix them first, see Problems.</source>
         <translation>
-            <numerusform>Il castello ha %n errore; prima correggerlo, vedere Problemi.</numerusform>
-            <numerusform>Il castello ha %n errori; prima correggerli, vedere Problemi.</numerusform>
+            <numerusform>Il castello ha %n errore; prima correggilo, vedi Problemi.</numerusform>
+            <numerusform>Il castello ha %n errori; prima correggili, vedi Problemi.</numerusform>
         </translation>
     </message>
 </context>
@@ -4662,11 +4809,11 @@ Dopo: %2</translation>
         <translation>Mo&amp;stra l&apos;esecuzione</translation>
     </message>
     <message>
-        <source>The deploy of %1 did not succeed.</source>
+        <source>Deploying %1 failed.</source>
         <translation>Il deploy di %1 non è riuscito.</translation>
     </message>
     <message>
-        <source>The destruction of %1 did not succeed.</source>
+        <source>Destroying %1 failed.</source>
         <translation>La distruzione di %1 non è riuscita.</translation>
     </message>
     <message>
@@ -4679,19 +4826,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Reset the la&amp;b…</source>
-        <translation>Azzera il la&amp;boratorio…</translation>
+        <translation>Azzera il la&amp;b…</translation>
     </message>
     <message>
         <source>The lab is empty. Deploy begins a new rehearsal.</source>
-        <translation>Il laboratorio è vuoto. Deploy comincia una nuova prova.</translation>
+        <translation>Il lab è vuoto. Deploy comincia una nuova prova.</translation>
     </message>
     <message>
         <source>The lab still holds another rehearsal: %1</source>
-        <translation>Il laboratorio contiene ancora un&apos;altra prova: %1</translation>
+        <translation>Il lab contiene ancora un&apos;altra prova: %1</translation>
     </message>
     <message>
         <source>Check the &amp;connection…</source>
-        <translation>Controllare il &amp;collegamento…</translation>
+        <translation>Controlla la &amp;connessione…</translation>
     </message>
     <message>
         <source>Save the &amp;kubeconfig…</source>
@@ -4709,8 +4856,8 @@ Dopo: %2</translation>
         <translation>Termina l&apos;esecuzione entro un secondo; si può riprendere</translation>
     </message>
     <message>
-        <source>What the chosen step said</source>
-        <translation>Messaggi del passo scelto</translation>
+        <source>Selected step&apos;s messages</source>
+        <translation>Messaggi del passo selezionato</translation>
     </message>
     <message>
         <source>Destroy of %1</source>
@@ -4754,16 +4901,16 @@ Dopo: %2</translation>
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>In the lab&apos;s time, which goes %1 times faster than life</source>
+        <source>In lab time, which runs %1 times faster than real time</source>
         <translation>Nel tempo del lab, che scorre %1 volte più veloce del reale</translation>
     </message>
     <message>
-        <source>The last run of %1 did not come to its end</source>
-        <translation>L&apos;ultima esecuzione di %1 non è giunta alla fine</translation>
+        <source>The last run of %1 did not finish</source>
+        <translation>L&apos;ultima esecuzione di %1 non è stata completata</translation>
     </message>
     <message>
-        <source>What was done stays done. Resume looks at what is there, shows what is left, asks, and goes on from there.</source>
-        <translation>Ciò che è stato fatto resta fatto. Riprendi esamina la situazione, mostra che cosa manca, chiede conferma e prosegue da lì.</translation>
+        <source>Completed steps are kept. Resume checks the state, shows what is left, asks, and continues.</source>
+        <translation>I passi completati restano validi. Riprendi verifica lo stato, mostra che cosa resta, chiede conferma e prosegue.</translation>
     </message>
     <message>
         <source>Nothing has run yet</source>
@@ -4783,7 +4930,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Re&amp;try…</source>
-        <translation>Ri&amp;tenta…</translation>
+        <translation>Rip&amp;rova…</translation>
     </message>
     <message>
         <source>%1 · %2×</source>
@@ -4795,11 +4942,11 @@ Dopo: %2</translation>
         <translation>&amp;Sospendi</translation>
     </message>
     <message>
-        <source>What has begun is let finish, nothing new starts until it goes on</source>
-        <translation>Ciò che è iniziato viene terminato, nulla di nuovo parte finché non si prosegue</translation>
+        <source>Running steps finish; no new ones start until you continue</source>
+        <translation>I passi in corso vengono completati; non ne partono altri finché non prosegui</translation>
     </message>
     <message>
-        <source>Go &amp;on</source>
+        <source>C&amp;ontinue</source>
         <translation>Pr&amp;osegui</translation>
     </message>
     <message>
@@ -4811,8 +4958,8 @@ Dopo: %2</translation>
         <translation>Deploy di %1 sospeso</translation>
     </message>
     <message>
-        <source>Pausing: what has begun is let finish…</source>
-        <translation>In pausa tra poco: ciò che è iniziato viene terminato…</translation>
+        <source>Pausing: running steps are finishing…</source>
+        <translation>Sospensione: completamento dei passi in corso…</translation>
     </message>
 </context>
 <context>
@@ -4822,8 +4969,8 @@ Dopo: %2</translation>
         <translation>Passi dell&apos;esecuzione</translation>
     </message>
     <message>
-        <source>Choose a machine or a step to read what it said</source>
-        <translation>Scegli una macchina o un passo per leggere che cosa ha detto</translation>
+        <source>Select a machine or a step to see its messages</source>
+        <translation>Seleziona una macchina o un passo per vederne i messaggi</translation>
     </message>
 </context>
 <context>
@@ -4833,19 +4980,19 @@ Dopo: %2</translation>
         <translation>1  Server</translation>
     </message>
     <message>
-        <source>&amp;Look</source>
-        <translation>&amp;Leggere</translation>
+        <source>Ch&amp;eck server</source>
+        <translation>Control&amp;la il server</translation>
     </message>
     <message>
         <source>&amp;Trust this certificate</source>
-        <translation>&amp;Fidarsi di questo certificato</translation>
+        <translation>&amp;Fidati di questo certificato</translation>
     </message>
     <message>
         <source>As in the browser: name or address of any host of the cluster</source>
         <translation>Come nel browser: nome o indirizzo di un host qualsiasi del cluster</translation>
     </message>
     <message>
-        <source>Looks at the server&apos;s certificate; nothing secret is sent</source>
+        <source>Checks the server&apos;s certificate; nothing secret is sent</source>
         <translation>Legge il certificato del server; non viene inviato nulla di segreto</translation>
     </message>
     <message>
@@ -4854,15 +5001,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Compare it with the SHA-256 fingerprint that the server itself shows: in its web interface under the host, System, Certificates, View Certificate of pve-ssl.pem; or on the host with “pvenode cert info”.</source>
-        <translation>Confrontarla con l&apos;impronta SHA-256 che mostra il server stesso: nella sua interfaccia web sotto l&apos;host, System, Certificates, View Certificate di pve-ssl.pem; oppure sull&apos;host con “pvenode cert info”.</translation>
+        <translation>Confrontala con l&apos;impronta SHA-256 che mostra il server stesso: nella sua interfaccia web sotto l&apos;host, System, Certificates, View Certificate di pve-ssl.pem; oppure sull&apos;host con “pvenode cert info”.</translation>
     </message>
     <message>
         <source>SHA-256 fingerprint: %1</source>
         <translation>Impronta SHA-256: %1</translation>
     </message>
     <message>
-        <source>The certificate was made out for %1, not for %2. That is common when a server is called by its address.</source>
-        <translation>Il certificato è intestato a %1, non a %2. È comune quando un server viene chiamato per indirizzo.</translation>
+        <source>The certificate was issued for %1, not for %2. That is common when a server is reached by IP address.</source>
+        <translation>Il certificato è emesso per %1, non per %2. È comune quando un server viene raggiunto tramite indirizzo IP.</translation>
     </message>
     <message>
         <source>Signed by %1, valid until %2.</source>
@@ -4878,7 +5025,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>You trust this certificate, for this server only.</source>
-        <translation>Fiducia data a questo certificato, solo per questo server.</translation>
+        <translation>Ti fidi di questo certificato, solo per questo server.</translation>
     </message>
     <message>
         <source>This is not the certificate that the castle trusts.</source>
@@ -4886,15 +5033,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Either it was renewed, or somebody else answers at this address. Nothing was sent. Trust it only after comparing the fingerprint.</source>
-        <translation>O è stato rinnovato, o a questo indirizzo risponde qualcun altro. Non è stato inviato nulla. Fidarsi solo dopo aver confrontato l&apos;impronta.</translation>
+        <translation>O è stato rinnovato, o a questo indirizzo risponde qualcun altro. Non è stato inviato nulla. Fidati solo dopo aver confrontato l&apos;impronta.</translation>
     </message>
     <message>
         <source>Is this your server?</source>
-        <translation>È proprio questo il server?</translation>
+        <translation>È il tuo server?</translation>
     </message>
     <message>
-        <source>It signs its certificate itself, as Proxmox does, so this computer cannot tell. Nothing secret was sent yet.</source>
-        <translation>Firma da sé il proprio certificato, come fa Proxmox, quindi questo computer non può saperlo. Non è stato ancora inviato nulla di segreto.</translation>
+        <source>Its certificate is self-signed, as usual for Proxmox, so it cannot be verified. Nothing secret was sent yet.</source>
+        <translation>Il suo certificato è autofirmato, come di consueto in Proxmox, quindi non si può verificare. Non è stato ancora inviato nulla di segreto.</translation>
     </message>
 </context>
 <context>
@@ -4920,7 +5067,7 @@ Dopo: %2</translation>
         <translation>Ann&amp;ulla</translation>
     </message>
     <message>
-        <source>As the system</source>
+        <source>System default</source>
         <comment>language</comment>
         <translation>Come il sistema</translation>
     </message>
@@ -4933,7 +5080,7 @@ Dopo: %2</translation>
         <translation>La nuova lingua avrà effetto dal prossimo avvio.</translation>
     </message>
     <message>
-        <source>As the system</source>
+        <source>System default</source>
         <comment>light or dark</comment>
         <translation>Come il sistema</translation>
     </message>
@@ -4976,9 +5123,9 @@ Dopo: %2</translation>
         <translation>Per i provider propri del castello. Il lab conserva i suoi.</translation>
     </message>
     <message>
-        <source>× life</source>
+        <source>× real time</source>
         <comment>speed of the lab</comment>
-        <translation>× il reale</translation>
+        <translation>× tempo reale</translation>
     </message>
     <message>
         <source>Speed of the la&amp;b</source>
@@ -4990,24 +5137,36 @@ Dopo: %2</translation>
         <translation> s</translation>
     </message>
     <message>
-        <source>Put unsaved &amp;work aside every</source>
-        <translation>Metti da parte il la&amp;voro non salvato ogni</translation>
+        <source>Autosa&amp;ve every</source>
+        <translation>Sal&amp;vataggio automatico ogni</translation>
     </message>
     <message>
         <source>Shortcuts of every command</source>
         <translation>Scorciatoie di tutti i comandi</translation>
     </message>
     <message>
-        <source>Back to &amp;defaults</source>
+        <source>Restore &amp;defaults</source>
         <translation>Ripristina pre&amp;definite</translation>
     </message>
     <message>
-        <source>Some commands share a shortcut; only one of them will hear it.</source>
-        <translation>Alcuni comandi condividono una scorciatoia; solo uno di essi la riceverà.</translation>
+        <source>Some commands share a shortcut; it triggers only one of them.</source>
+        <translation>Alcuni comandi condividono una scorciatoia, che ne attiva uno solo.</translation>
     </message>
     <message>
         <source>F2 on a command records its keys.</source>
         <translation>F2 su un comando ne registra i tasti.</translation>
+    </message>
+    <message>
+        <source>Scrolls; with Ctrl it zooms</source>
+        <translation>Scorre; con Ctrl fa lo zoom</translation>
+    </message>
+    <message>
+        <source>Zooms; with Ctrl it scrolls</source>
+        <translation>Fa lo zoom; con Ctrl scorre</translation>
+    </message>
+    <message>
+        <source>&amp;Mouse wheel</source>
+        <translation>&amp;Rotella del mouse</translation>
     </message>
 </context>
 <context>
@@ -5041,32 +5200,32 @@ Dopo: %2</translation>
     <name>castello::SnapshotCommand</name>
     <message>
         <source>Back up &amp;etcd</source>
-        <translation>Salva &amp;etcd</translation>
+        <translation>Backup di &amp;etcd</translation>
     </message>
     <message>
-        <source>Keeps what the cluster&apos;s etcd holds beside the castle, encrypted for its operators. After a loss “castello recover” brings it back, on the command line</source>
-        <translation>Conserva accanto al castello ciò che contiene etcd del cluster, cifrato per i suoi operatori. Dopo una perdita lo riporta “castello recover”, dalla riga di comando</translation>
+        <source>Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, restore it with “castello recover” on the command line</source>
+        <translation>Salva uno snapshot di etcd accanto al castello, cifrato per i suoi operatori. Dopo una perdita, ripristinalo con “castello recover” dalla riga di comando</translation>
     </message>
     <message>
         <source>A backup is being made</source>
-        <translation>È in corso un salvataggio</translation>
+        <translation>È in corso un backup</translation>
     </message>
     <message>
         <source>Backing up etcd: %1 so far…</source>
-        <translation>Salvataggio di etcd: finora %1…</translation>
+        <translation>Backup di etcd: finora %1…</translation>
     </message>
     <message>
         <source>Backing up etcd…</source>
-        <translation>Salvataggio di etcd…</translation>
+        <translation>Backup di etcd…</translation>
     </message>
     <message>
         <source>S&amp;top the backup</source>
-        <translation>In&amp;terrompi il salvataggio</translation>
+        <translation>In&amp;terrompi il backup</translation>
     </message>
     <message>
-        <source>What etcd holds is kept in %1 (%2).</source>
+        <source>etcd snapshot saved to %1 (%2).</source>
         <comment>file, size</comment>
-        <translation>Ciò che etcd contiene è salvato in %1 (%2).</translation>
+        <translation>Snapshot di etcd salvato in %1 (%2).</translation>
     </message>
 </context>
 <context>
@@ -5099,8 +5258,8 @@ Dopo: %2</translation>
         <translation>Provider</translation>
     </message>
     <message>
-        <source>not looked at yet</source>
-        <translation>non ancora esaminato</translation>
+        <source>not checked yet</source>
+        <translation>non ancora verificato</translation>
     </message>
     <message>
         <source>nothing deployed</source>
@@ -5121,8 +5280,8 @@ Dopo: %2</translation>
         </translation>
     </message>
     <message>
-        <source>looking…</source>
-        <translation>esame in corso…</translation>
+        <source>refreshing…</source>
+        <translation>aggiornamento…</translation>
     </message>
     <message>
         <source>planning…</source>
@@ -5199,8 +5358,8 @@ Dopo: %2</translation>
         <translation>Attendere l&apos;avvio di Talos su %1</translation>
     </message>
     <message>
-        <source>Send the machine config to %1</source>
-        <translation>Inviare il machine config a %1</translation>
+        <source>Apply the machine config to %1</source>
+        <translation>Applicare la machine config a %1</translation>
     </message>
     <message>
         <source>Wait for the Talos API of %1</source>
@@ -5231,8 +5390,8 @@ Dopo: %2</translation>
         <translation>Eseguire il drain di %1</translation>
     </message>
     <message>
-        <source>Take %1 out of etcd</source>
-        <translation>Togliere %1 da etcd</translation>
+        <source>Remove %1 from etcd</source>
+        <translation>Rimuovere %1 da etcd</translation>
     </message>
     <message>
         <source>Delete Kubernetes node %1</source>
@@ -5247,8 +5406,8 @@ Dopo: %2</translation>
         <translation>Distruggere la VM %1</translation>
     </message>
     <message>
-        <source>Take the ISO out of VM %1</source>
-        <translation>Togliere la ISO dalla VM %1</translation>
+        <source>Eject the ISO from VM %1</source>
+        <translation>Espellere la ISO dalla VM %1</translation>
     </message>
     <message>
         <source>Change VM %1</source>
@@ -5260,31 +5419,31 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Change the machine config of %1</source>
-        <translation>Cambiare la configurazione di %1</translation>
+        <translation>Modificare la machine config di %1</translation>
     </message>
     <message>
         <source>Shut down %1</source>
         <translation>Spegnere %1</translation>
     </message>
     <message>
-        <source>Bring the workloads of %1 into Git</source>
-        <translation>Porta in Git i workload di %1</translation>
+        <source>Push the workloads of %1 to Git</source>
+        <translation>Fare push in Git dei workload di %1</translation>
     </message>
     <message>
         <source>Install Flux on %1</source>
-        <translation>Installa Flux su %1</translation>
+        <translation>Installare Flux su %1</translation>
     </message>
     <message>
-        <source>Have Flux read the workloads of %1</source>
-        <translation>Fai leggere a Flux i workload di %1</translation>
+        <source>Sync Flux with the workloads of %1</source>
+        <translation>Sincronizzare Flux con i workload di %1</translation>
     </message>
     <message>
-        <source>Wait for Flux to bring up %1</source>
-        <translation>Attendi che Flux avvii %1</translation>
+        <source>Wait for Flux to reconcile %1</source>
+        <translation>Attendere che Flux riconcili %1</translation>
     </message>
     <message>
-        <source>Keep the certificates of %1</source>
-        <translation>Conserva i certificati di %1</translation>
+        <source>Save the certificates of %1</source>
+        <translation>Salvare i certificati di %1</translation>
     </message>
     <message>
         <source>Uninstall Longhorn from %1 with all its volumes</source>
@@ -5307,8 +5466,8 @@ Dopo: %2</translation>
         <translation>Eliminare: %1</translation>
     </message>
     <message>
-        <source>Write the versions of Git into the file of %1</source>
-        <translation>Scrivi le versioni di Git nel file di %1</translation>
+        <source>Copy the versions from Git into the file of %1</source>
+        <translation>Copiare le versioni da Git nel file di %1</translation>
     </message>
 </context>
 <context>
@@ -5330,23 +5489,23 @@ Dopo: %2</translation>
     <name>castello::Talos</name>
     <message>
         <source>Talos %1 does not understand configs of contract %2; change versions.talos or versions.contract.</source>
-        <translation>Talos %1 non comprende le configurazioni del contract %2; modificare versions.talos o versions.contract.</translation>
+        <translation>Talos %1 non comprende le configurazioni del contratto %2; modifica versions.talos o versions.contract.</translation>
     </message>
     <message>
         <source>There is no Talos contract “%1”; set versions.contract to one of: %2.</source>
-        <translation>Non esiste un contract Talos “%1”; impostare versions.contract su uno tra: %2.</translation>
+        <translation>Non esiste un contratto Talos “%1”; imposta versions.contract su uno tra: %2.</translation>
     </message>
     <message>
         <source>The machine sent a kubeconfig archive that cannot be read; try again.</source>
-        <translation>La macchina ha inviato un archivio kubeconfig illeggibile; riprovare.</translation>
+        <translation>La macchina ha inviato un archivio kubeconfig illeggibile; riprova.</translation>
     </message>
     <message>
         <source>Talos %1 does not run Kubernetes %2; change versions.kubernetes.</source>
-        <translation>Talos %1 non esegue Kubernetes %2; cambiare versions.kubernetes.</translation>
+        <translation>Talos %1 non esegue Kubernetes %2; cambia versions.kubernetes.</translation>
     </message>
     <message>
         <source>The machine sent an archive that cannot be read; try again.</source>
-        <translation>La macchina ha inviato un archivio che non si può leggere; riprovare.</translation>
+        <translation>La macchina ha inviato un archivio che non si può leggere; riprova.</translation>
     </message>
 </context>
 <context>
@@ -5373,7 +5532,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the load balancer in front of the control planes</source>
-        <translation>il bilanciatore di carico davanti ai control plane</translation>
+        <translation>il load balancer davanti ai control plane</translation>
     </message>
     <message>
         <source>the range of “%1”</source>
@@ -5393,11 +5552,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>This castle was written for a newer Castello (%1); update Castello</source>
-        <translation>Questo castello è stato scritto per un Castello più recente (%1); aggiornare Castello</translation>
+        <translation>Questo castello è stato scritto per un Castello più recente (%1); aggiorna Castello</translation>
     </message>
     <message>
         <source>“%1” is not a version of castle documents; write castello/v1</source>
-        <translation>“%1” non è una versione dei documenti di castello; scrivere castello/v1</translation>
+        <translation>“%1” non è una versione dei documenti di castello; scrivi castello/v1</translation>
     </message>
     <message>
         <source>This document is a “%1”, not a Castle</source>
@@ -5409,7 +5568,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” has no value; write %2 or remove the line</source>
-        <translation>“%1” non ha valore; scrivere %2 o eliminare la riga</translation>
+        <translation>“%1” non ha valore; scrivi %2 o elimina la riga</translation>
     </message>
     <message>
         <source>“%1” must be %2</source>
@@ -5429,11 +5588,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” must be a text; YAML takes %2 for something else, so put it in quotes</source>
-        <translation>“%1” deve essere un testo; per YAML %2 è un&apos;altra cosa, quindi metterlo tra virgolette</translation>
+        <translation>“%1” deve essere un testo; per YAML %2 è un&apos;altra cosa, quindi mettilo tra virgolette</translation>
     </message>
     <message>
         <source>Write %1</source>
-        <translation>Scrivere %1</translation>
+        <translation>Scrivi %1</translation>
     </message>
     <message>
         <source>one value</source>
@@ -5441,7 +5600,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is empty; write a value or remove the line</source>
-        <translation>“%1” è vuoto; scrivere un valore o eliminare la riga</translation>
+        <translation>“%1” è vuoto; scrivi un valore o elimina la riga</translation>
     </message>
     <message>
         <source>true or false</source>
@@ -5457,7 +5616,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is not known for “%2”; write one of: %3</source>
-        <translation>“%1” non è noto per “%2”; scrivere uno tra: %3</translation>
+        <translation>“%1” non è noto per “%2”; scrivi uno tra: %3</translation>
     </message>
     <message>
         <source>The key “%1” is not known here</source>
@@ -5509,15 +5668,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is not a host; write provider and host, for example home/%2</source>
-        <translation>“%1” non è un host; scrivere provider e host, per esempio home/%2</translation>
+        <translation>“%1” non è un host; scrivi provider e host, per esempio home/%2</translation>
     </message>
     <message>
         <source>This patch is no YAML: line %1: %2</source>
-        <translation>Questa modifica non è YAML: riga %1: %2</translation>
+        <translation>Questa patch non è YAML: riga %1: %2</translation>
     </message>
     <message>
         <source>A patch is a part of a Talos machine config, for example {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</source>
-        <translation>Una modifica è una parte di una configurazione Talos, per esempio {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</translation>
+        <translation>Una patch è una parte di una configurazione Talos, per esempio {machine: {sysctls: {vm.max_map_count: &quot;262144&quot;}}}</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n problem(s)</source>
@@ -5528,15 +5687,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is not a file; name a castle file</source>
-        <translation>“%1” non è un file; indicare un file di castello</translation>
+        <translation>“%1” non è un file; indica un file di castello</translation>
     </message>
     <message>
         <source>There is no file “%1”; check the name, or make a castle with castello new</source>
-        <translation>Il file “%1” non esiste; controllare il nome o creare un castello con castello new</translation>
+        <translation>Il file “%1” non esiste; controlla il nome o crea un castello con castello new</translation>
     </message>
     <message>
         <source>“%1” cannot be read; check its permissions</source>
-        <translation>“%1” non si può leggere; controllarne i permessi</translation>
+        <translation>“%1” non si può leggere; controllane i permessi</translation>
     </message>
     <message>
         <source>“%1” cannot be read to its end</source>
@@ -5564,7 +5723,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is not a UTF-8 text; save it in UTF-8</source>
-        <translation>“%1” non è un testo UTF-8; salvarlo in UTF-8</translation>
+        <translation>“%1” non è un testo UTF-8; salvalo in UTF-8</translation>
     </message>
     <message>
         <source>The text has changed since “%1”; that step cannot be done</source>
@@ -5572,7 +5731,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” was changed by another program; open it again</source>
-        <translation>“%1” è stato modificato da un altro programma; riaprirlo</translation>
+        <translation>“%1” è stato modificato da un altro programma; riaprilo</translation>
     </message>
     <message>
         <source>There is no folder “%1”; make it, or save elsewhere</source>
@@ -5580,11 +5739,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” cannot be written; check the permissions of its folder</source>
-        <translation>“%1” non si può scrivere; controllare i permessi della sua cartella</translation>
+        <translation>“%1” non si può scrivere; controlla i permessi della sua cartella</translation>
     </message>
     <message>
         <source>“%1” was not saved and is as it was; check the space on its disk</source>
-        <translation>“%1” non è stato salvato ed è rimasto com&apos;era; controllare lo spazio sul suo disco</translation>
+        <translation>“%1” non è stato salvato ed è rimasto com&apos;era; controlla lo spazio sul suo disco</translation>
     </message>
     <message>
         <source>Line %1, column %2: %3</source>
@@ -5600,19 +5759,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” cannot be changed without touching something else; edit the text by hand</source>
-        <translation>“%1” non si può modificare senza toccare altro; modificare il testo a mano</translation>
+        <translation>“%1” non si può modificare senza toccare altro; modifica il testo a mano</translation>
     </message>
     <message>
         <source>Set %1</source>
-        <translation>Impostare %1</translation>
+        <translation>Imposta %1</translation>
     </message>
     <message>
         <source>Remove %1</source>
-        <translation>Rimuovere %1</translation>
+        <translation>Rimuovi %1</translation>
     </message>
     <message>
         <source>There is a “%1” already; choose another name</source>
-        <translation>C&apos;è già un “%1”; scegliere un altro nome</translation>
+        <translation>C&apos;è già un “%1”; scegli un altro nome</translation>
     </message>
     <message>
         <source>There is no “%1” in the text</source>
@@ -5632,7 +5791,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Write names with their values: name=value, name=value</source>
-        <translation>Scrivere i nomi con i loro valori: nome=valore, nome=valore</translation>
+        <translation>Scrivi i nomi con i loro valori: nome=valore, nome=valore</translation>
     </message>
     <message>
         <source>“%1” does not fit here. %2</source>
@@ -5641,15 +5800,15 @@ Dopo: %2</translation>
     <message>
         <source>“%1” does not fit here. Write it like %2.</source>
         <comment>value, examples</comment>
-        <translation>“%1” non va bene qui. Scrivere come %2.</translation>
+        <translation>“%1” non va bene qui. Scrivi come %2.</translation>
     </message>
     <message>
-        <source>That looks like a secret; secrets never stand in a castle file</source>
+        <source>That looks like a secret; secrets never go in a castle file</source>
         <translation>Sembra un segreto; i segreti non vanno mai in un file di castello</translation>
     </message>
     <message>
         <source>The text cannot be read now; correct it in the text view first</source>
-        <translation>Il testo ora non si può leggere; correggerlo prima nella vista del testo</translation>
+        <translation>Il testo ora non si può leggere; correggilo prima nella vista del testo</translation>
     </message>
     <message>
         <source>This must not be empty</source>
@@ -5667,11 +5826,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>There is no patch “%1” beside the castle that could be read</source>
-        <translation>Accanto al castello non c’è una modifica “%1” che si possa leggere</translation>
+        <translation>Accanto al castello non c’è una patch “%1” che si possa leggere</translation>
     </message>
     <message>
         <source>“%1” is larger than 1 MiB; that is no patch</source>
-        <translation>“%1” supera 1 MiB; non è una modifica</translation>
+        <translation>“%1” supera 1 MiB; non è una patch</translation>
     </message>
     <message>
         <source>“%1” is no YAML: line %2: %3</source>
@@ -5691,7 +5850,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The text cannot be edited piece by piece; edit it by hand</source>
-        <translation>Il testo non si può modificare pezzo per pezzo; modificarlo a mano</translation>
+        <translation>Il testo non si può modificare pezzo per pezzo; modificalo a mano</translation>
     </message>
     <message>
         <source>It is nested too deeply</source>
@@ -5704,8 +5863,8 @@ Dopo: %2</translation>
     <message numerus="yes">
         <source>“%1” has no room for %n more machine(s); make it larger, or take addresses from something else</source>
         <translation>
-            <numerusform>“%1” non ha posto per %n macchina in più; ingrandirla, o liberare indirizzi occupati da altro</numerusform>
-            <numerusform>“%1” non ha posto per %n macchine in più; ingrandirla, o liberare indirizzi occupati da altro</numerusform>
+            <numerusform>“%1” non ha posto per %n macchina in più; ingrandiscila, o libera indirizzi occupati da altro</numerusform>
+            <numerusform>“%1” non ha posto per %n macchine in più; ingrandiscila, o libera indirizzi occupati da altro</numerusform>
         </translation>
     </message>
     <message>
@@ -5715,7 +5874,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” would come at another place among the networks of a group, and give its machines other hardware addresses; choose a name that keeps the alphabetical order</source>
-        <translation>“%1” finirebbe in un&apos;altra posizione tra le reti di un gruppo e darebbe alle sue macchine altri indirizzi hardware; scegliere un nome che mantenga l&apos;ordine alfabetico</translation>
+        <translation>“%1” finirebbe in un&apos;altra posizione tra le reti di un gruppo e darebbe alle sue macchine altri indirizzi hardware; scegli un nome che mantenga l&apos;ordine alfabetico</translation>
     </message>
     <message>
         <source>Rename network %1 to %2</source>
@@ -5739,7 +5898,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is no name; write small letters, digits and dashes</source>
-        <translation>“%1” non è un nome; scrivere lettere minuscole, cifre e trattini</translation>
+        <translation>“%1” non è un nome; scrivi lettere minuscole, cifre e trattini</translation>
     </message>
     <message>
         <source>This item has no name of its own</source>
@@ -5747,31 +5906,31 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 would have to be made anew, and etcd does not answer, so that nobody knows what it holds; bring the control planes up first, or destroy the castle</source>
-        <translation>%1 andrebbe ricreato ed etcd non risponde, quindi nessuno sa che cosa contenga; riportare prima in funzione i control plane, o distruggere il castello</translation>
+        <translation>%1 andrebbe ricreato ed etcd non risponde, quindi nessuno sa che cosa contenga; riporta prima in funzione i control plane, o distruggi il castello</translation>
     </message>
     <message>
         <source>%1 is at %2 by its VM and at %3 by the castle, and does not answer at either; see that it runs, then deploy again</source>
-        <translation>%1 è a %2 secondo la sua VM e a %3 nel castello, e non risponde a nessuno dei due; controllare che sia in funzione, poi eseguire di nuovo il deploy</translation>
+        <translation>%1 è a %2 secondo la sua VM e a %3 nel castello, e non risponde a nessuno dei due; controlla che sia in funzione, poi esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
-        <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificarne o aggiungerne uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo</translation>
+        <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificane o aggiungine uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo</translation>
     </message>
     <message>
         <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
-        <translation>%1 andrebbe ricreato ed è l’unico control plane: il cluster andrebbe perso. Eseguire prima il deploy di un secondo control plane, o distruggere il castello e rifarlo</translation>
+        <translation>%1 andrebbe ricreato ed è l’unico control plane: il cluster andrebbe perso. Esegui prima il deploy di un secondo control plane, o distruggi il castello e rifallo</translation>
     </message>
     <message>
         <source>%1 have to be made anew one after the other, and the Kubernetes API does not answer; bring the cluster up first</source>
-        <translation>%1 vanno ricreati uno dopo l’altro e l’API di Kubernetes non risponde; riportare prima in funzione il cluster</translation>
+        <translation>%1 vanno ricreati uno dopo l’altro e l’API di Kubernetes non risponde; riporta prima in funzione il cluster</translation>
     </message>
     <message>
         <source>%1 is to have the address %2, where %3 still is; deploy the new addresses first, then the new machine</source>
-        <translation>%1 deve avere l’indirizzo %2, dove si trova ancora %3; eseguire prima il deploy dei nuovi indirizzi, poi della nuova macchina</translation>
+        <translation>%1 deve avere l’indirizzo %2, dove si trova ancora %3; esegui prima il deploy dei nuovi indirizzi, poi della nuova macchina</translation>
     </message>
     <message>
         <source>%1 would take over each other&apos;s addresses; give them free ones first</source>
-        <translation>%1 si scambierebbero gli indirizzi; assegnarne prima di liberi</translation>
+        <translation>%1 si scambierebbero gli indirizzi; assegnane prima di liberi</translation>
     </message>
     <message>
         <source>the Kubernetes API is away while %1 restarts; only with three control planes or more does it stay</source>
@@ -5779,15 +5938,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>etcd does not answer, so that control plane %1 cannot leave it; start the control planes first, or destroy the castle</source>
-        <translation>etcd non risponde, quindi il control plane %1 non può lasciarlo; avviare prima i control plane, o distruggere il castello</translation>
+        <translation>etcd non risponde, quindi il control plane %1 non può lasciarlo; avvia prima i control plane, o distruggi il castello</translation>
     </message>
     <message>
         <source>%1 is the last member of etcd: without it the cluster is lost. Keep it, deploy so that others join it, and take it away then</source>
-        <translation>%1 è l’ultimo membro di etcd: senza di esso il cluster è perso. Tenerlo, eseguire il deploy perché altri vi si uniscano, e solo allora toglierlo</translation>
+        <translation>%1 è l’ultimo membro di etcd: senza di esso il cluster è perso. Tienilo, esegui il deploy perché altri vi si uniscano, e solo allora toglilo</translation>
     </message>
     <message>
         <source>without control plane %1 only %2 of %3 etcd members would answer, which is no majority; bring the other control planes up first, or destroy the castle</source>
-        <translation>senza il control plane %1 risponderebbero solo %2 membri etcd su %3, che non sono la maggioranza; riportare prima in funzione gli altri control plane, o distruggere il castello</translation>
+        <translation>senza il control plane %1 risponderebbero solo %2 membri etcd su %3, che non sono la maggioranza; riporta prima in funzione gli altri control plane, o distruggi il castello</translation>
     </message>
     <message>
         <source>%1 has no machine any more and is taken out of etcd, where it would count as a member that is down</source>
@@ -5795,7 +5954,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
-        <translation>non risponde una maggioranza dei membri di etcd, e %1 ha i dati del cluster, quindi non si inizia un cluster nuovo. Se gli altri control plane esistono ancora, avviarli; se sono persi per sempre, “castello recover FILE” riparte da quei dati</translation>
+        <translation>non risponde una maggioranza dei membri di etcd, e %1 ha i dati del cluster, quindi non si inizia un cluster nuovo. Se gli altri control plane esistono ancora, avviali; se sono persi per sempre, “castello recover FILE” riparte da quei dati</translation>
     </message>
     <message>
         <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
@@ -5811,7 +5970,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 is protected, and without components.longhorn every volume that Longhorn keeps would be lost; put it back, or set metadata.protected to false</source>
-        <translation>%1 è protetto, e senza components.longhorn andrebbe perso ogni volume conservato da Longhorn; rimetterlo, oppure impostare metadata.protected su false</translation>
+        <translation>%1 è protetto, e senza components.longhorn andrebbe perso ogni volume conservato da Longhorn; rimettilo, oppure imposta metadata.protected su false</translation>
     </message>
     <message numerus="yes">
         <source>the castle has other operators than its secrets were encrypted for: they are encrypted anew, for %n operator(s). Whoever left still knows them, from Git&apos;s history as well</source>
@@ -5826,7 +5985,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
-        <translation>qualcuno ha tolto dal repository dei workload queste parti del castello: %1. Longhorn e Cilium continuano a funzionare senza, e nessuno se ne occupa; rimettere lì ciò che il castello deve avere</translation>
+        <translation>qualcuno ha tolto dal repository dei workload queste parti del castello: %1. Longhorn e Cilium continuano a funzionare senza, e nessuno se ne occupa; rimetti lì ciò che il castello deve avere</translation>
     </message>
     <message>
         <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
@@ -5838,7 +5997,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
-        <translation>un&apos;altra VM con lo stesso nome non è leggibile, e potrebbe essere la stessa macchina; verificare che il suo host risponda</translation>
+        <translation>un&apos;altra VM con lo stesso nome non è leggibile, e potrebbe essere la stessa macchina; verifica che il suo host risponda</translation>
     </message>
     <message>
         <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
@@ -5850,15 +6009,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
-        <translation>la VM %1 ha lo stesso UUID SMBIOS, come capita con un backup ripristinato; eliminare una delle due</translation>
+        <translation>la VM %1 ha lo stesso UUID SMBIOS, come capita con un backup ripristinato; elimina una delle due</translation>
     </message>
     <message>
         <source>a deploy cloned it and was interrupted, and the journal that knows it is not on this computer; deploy there again, or delete it</source>
-        <translation>una distribuzione l’ha clonata ed è stata interrotta, e il giornale che la conosce non è su questo computer; ripeti lì la distribuzione, o eliminala</translation>
+        <translation>un deploy l’ha clonata ed è stato interrotto, e il journal che la conosce non è su questo computer; ripeti lì il deploy, o eliminala</translation>
     </message>
     <message>
         <source>a deploy cloned it and was interrupted, and since then it was used or copied; delete the copy, or all of them</source>
-        <translation>una distribuzione l’ha clonata ed è stata interrotta, e da allora è stata usata o copiata; elimina la copia, o tutte</translation>
+        <translation>un deploy l’ha clonata ed è stato interrotto, e da allora è stata usata o copiata; elimina la copia, o tutte</translation>
     </message>
     <message>
         <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
@@ -5870,7 +6029,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
-        <translation>il nostro tag è stato tolto; “castello adopt” lo rimette, oppure togliere la nostra riga dalla descrizione</translation>
+        <translation>il nostro tag è stato tolto; “castello adopt” lo rimette, oppure togli la nostra riga dalla descrizione</translation>
     </message>
     <message>
         <source>it was made a template</source>
@@ -5878,35 +6037,35 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Put the ISO on %1</source>
-        <translation>Metti la ISO su %1</translation>
+        <translation>Mettere la ISO su %1</translation>
     </message>
     <message>
         <source>Clone VM %1 from template %2</source>
-        <translation>Clona la VM %1 dal template %2</translation>
+        <translation>Clonare la VM %1 dal template %2</translation>
     </message>
     <message>
         <source>the castle has no control plane; ask for at least one, or destroy the castle to take everything away</source>
-        <translation>il castello non ha control plane; chiederne almeno uno, o distruggere il castello per eliminare tutto</translation>
+        <translation>il castello non ha control plane; chiedine almeno uno, o distruggi il castello per eliminare tutto</translation>
     </message>
     <message>
         <source>VM %1 on %2 could not be read and may be %3, which would be made a second time; see that its host answers, and try again. If the host is lost for good, take its machines out of the castle (absent: true)</source>
-        <translation>la VM %1 su %2 non si è potuta leggere e può essere %3, che verrebbe creata una seconda volta; controllare che il suo host risponda e riprovare. Se l’host è perso per sempre, togliere le sue macchine dal castello (absent: true)</translation>
+        <translation>la VM %1 su %2 non si è potuta leggere e può essere %3, che verrebbe creata una seconda volta; controlla che il suo host risponda e riprova. Se l’host è perso per sempre, togli le sue macchine dal castello (absent: true)</translation>
     </message>
     <message>
         <source>VM %1 may be %2, but is not surely ours, so that neither is touched; settle what the note says about it, or remove it</source>
-        <translation>la VM %1 potrebbe essere %2, ma non è certo che sia nostra, quindi nessuna delle due viene toccata; risolvere quanto dice la nota al riguardo, o rimuoverla</translation>
+        <translation>la VM %1 potrebbe essere %2, ma non è certo che sia nostra, quindi nessuna delle due viene toccata; risolvi quanto dice la nota al riguardo, o rimuovila</translation>
     </message>
     <message>
         <source>a machine that was made under another name of its group is called %1 already; rename the group that is to have the new one</source>
-        <translation>una macchina creata quando il suo gruppo aveva un altro nome si chiama già %1; rinominare il gruppo che deve avere quella nuova</translation>
+        <translation>una macchina creata quando il suo gruppo aveva un altro nome si chiama già %1; rinomina il gruppo che deve avere quella nuova</translation>
     </message>
     <message>
-        <source>the castle does not ask for it any more</source>
-        <translation>il castello non la richiede più</translation>
+        <source>removed from the castle</source>
+        <translation>rimossa dal castello</translation>
     </message>
     <message>
         <source>the VMs of this castle carry the name “%1”, but its file says “%2”; write the old name again, or give the castle an id of its own</source>
-        <translation>le VM di questo castello portano il nome “%1”, ma il suo file dice “%2”; ripristinare il vecchio nome, o dare al castello un id proprio</translation>
+        <translation>le VM di questo castello portano il nome “%1”, ma il suo file dice “%2”; ripristina il vecchio nome, o dai al castello un id proprio</translation>
     </message>
     <message>
         <source>VM %1 is left alone: %2</source>
@@ -5933,8 +6092,8 @@ Dopo: %2</translation>
         <translation>%1 è protetto: questo piano viene rifiutato finché metadata.protected non è false</translation>
     </message>
     <message>
-        <source>%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a volume that has all of them there is lost. Take fewer away at a time, and wait until Longhorn has copied</source>
-        <translation>in una sola esecuzione spariscono %1 macchine che possono contenere dati, e Longhorn tiene %2 copie: un volume che le ha tutte lì è perso. Toglierne meno alla volta, e attendere che Longhorn abbia copiato</translation>
+        <source>%1 machines that may hold data are removed in one run, and Longhorn keeps %2 replicas: a volume with all of them there is lost. Remove fewer at a time, and wait until Longhorn has rebuilt</source>
+        <translation>in una sola esecuzione vengono rimosse %1 macchine che possono contenere dati, e Longhorn tiene %2 repliche: un volume che le ha tutte lì è perso. Rimuovine meno alla volta e attendi il rebuild di Longhorn</translation>
     </message>
     <message>
         <source>%1 does not answer, so it goes without being drained</source>
@@ -5954,11 +6113,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
-        <translation>%1 esegue Kubernetes %2, mentre il castello indica %3. Un cluster in funzione cambia versione con “talosctl upgrade-k8s --to %4”, una versione minore alla volta; farlo, poi eseguire il deploy, oppure riscrivere la versione precedente</translation>
+        <translation>%1 esegue Kubernetes %2, mentre il castello indica %3. Un cluster in funzione cambia versione con “talosctl upgrade-k8s --to %4”, una versione minore alla volta; fallo, poi esegui il deploy, oppure riscrivi la versione precedente</translation>
     </message>
     <message>
         <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
-        <translation>ora il castello ha bisogno dell’estensione di sistema %1, che manca al Talos di %2; la porta “%3”, macchina per macchina, poi eseguire di nuovo il deploy</translation>
+        <translation>ora il castello ha bisogno dell’estensione di sistema %1, che manca al Talos di %2; la porta “%3”, macchina per macchina, poi esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>the cluster lives with another pod network, or with other addresses of pods and services, than the castle says (cluster.cni, cluster.dualStack and the subnets there), and cannot change them; write the old ones again, or destroy the castle and deploy it anew</source>
@@ -5978,19 +6137,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Use %1</source>
-        <translation>Usare %1</translation>
+        <translation>Usa %1</translation>
     </message>
     <message>
         <source>This is not the address of a Proxmox server; write it like https://192.168.1.10:8006</source>
-        <translation>Questo non è l&apos;indirizzo di un server Proxmox; scriverlo come https://192.168.1.10:8006</translation>
+        <translation>Questo non è l&apos;indirizzo di un server Proxmox; scrivilo come https://192.168.1.10:8006</translation>
     </message>
     <message>
         <source>This is not a SHA-256 fingerprint; write 32 pairs of hexadecimal digits with colons</source>
-        <translation>Questa non è un&apos;impronta SHA-256; scrivere 32 coppie di cifre esadecimali separate da due punti</translation>
+        <translation>Questa non è un&apos;impronta SHA-256; scrivi 32 coppie di cifre esadecimali separate da due punti</translation>
     </message>
     <message>
         <source>This is not a certificate; write what stands in /etc/pve/pve-root-ca.pem of the server</source>
-        <translation>Questo non è un certificato; scrivere ciò che sta in /etc/pve/pve-root-ca.pem del server</translation>
+        <translation>Questo non è un certificato; scrivi ciò che sta in /etc/pve/pve-root-ca.pem del server</translation>
     </message>
     <message>
         <source>“%1” is used by “%2”, and there is no bridge for it here</source>
@@ -5998,19 +6157,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Choose at least one host</source>
-        <translation>Scegliere almeno un host</translation>
+        <translation>Scegli almeno un host</translation>
     </message>
     <message>
         <source>Name the resource pool for the machines</source>
-        <translation>Indicare il pool di risorse per le macchine</translation>
+        <translation>Indica il pool di risorse per le macchine</translation>
     </message>
     <message>
         <source>Choose a storage for the disks and one for the images</source>
-        <translation>Scegliere un archivio per i dischi e uno per le immagini</translation>
+        <translation>Scegli uno storage per i dischi e uno per le immagini</translation>
     </message>
     <message>
         <source>“%1” cannot be a provider&apos;s name; take letters, digits and hyphens</source>
-        <translation>“%1” non può essere il nome di un provider; usare lettere, cifre e trattini</translation>
+        <translation>“%1” non può essere il nome di un provider; usa lettere, cifre e trattini</translation>
     </message>
     <message numerus="yes">
         <source>Import %n host(s) of %1</source>
@@ -6021,7 +6180,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” is not a range of VMIDs; write the first and the last, for example 420-499</source>
-        <translation>“%1” non è un intervallo di VMID; scrivere il primo e l&apos;ultimo, per esempio 420-499</translation>
+        <translation>“%1” non è un intervallo di VMID; scrivi il primo e l&apos;ultimo, per esempio 420-499</translation>
     </message>
     <message>
         <source>Proxmox node</source>
@@ -6041,7 +6200,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Or take the host out of the Proxmox cluster (pvecm delnode)</source>
-        <translation>Oppure togliere l’host dal cluster Proxmox (pvecm delnode)</translation>
+        <translation>Oppure togli l’host dal cluster Proxmox (pvecm delnode)</translation>
     </message>
     <message>
         <source>%1 has the disk %2 (%3), which the castle does not ask for; it stays</source>
@@ -6060,8 +6219,8 @@ Dopo: %2</translation>
         <translation>Talos non funziona su un processore come %1</translation>
     </message>
     <message>
-        <source>Take the usual type</source>
-        <translation>Usa il tipo consueto</translation>
+        <source>Use the default type</source>
+        <translation>Usa il tipo predefinito</translation>
     </message>
     <message>
         <source>The machines are cloned from a template, so that “%1” has no meaning; remove one of the two</source>
@@ -6093,7 +6252,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Use %1-%2</source>
-        <translation>Usare %1-%2</translation>
+        <translation>Usa %1-%2</translation>
     </message>
     <message>
         <source>Proxmox has VMIDs from %1 to %2</source>
@@ -6108,11 +6267,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” has VMID %2 as well; take ranges that do not meet</source>
-        <translation>Anche “%1” ha il VMID %2; scegliere intervalli che non si sovrappongano</translation>
+        <translation>Anche “%1” ha il VMID %2; scegli intervalli che non si sovrappongano</translation>
     </message>
     <message>
         <source>The castle&apos;s schema cannot be read; install Castello again</source>
-        <translation>Lo schema del castello non si può leggere; reinstallare Castello</translation>
+        <translation>Lo schema del castello non si può leggere; reinstalla Castello</translation>
     </message>
     <message>
         <source>The gateway %1 is no address for a machine in %2</source>
@@ -6132,11 +6291,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 overlaps %2 of “%3”; take another network</source>
-        <translation>%1 si sovrappone a %2 di “%3”; scegliere un&apos;altra rete</translation>
+        <translation>%1 si sovrappone a %2 di “%3”; scegli un&apos;altra rete</translation>
     </message>
     <message>
         <source>“%1” is on no network; write a range of addresses for one</source>
-        <translation>“%1” non è su nessuna rete; scrivere un intervallo di indirizzi per almeno una</translation>
+        <translation>“%1” non è su nessuna rete; scrivi un intervallo di indirizzi per almeno una</translation>
     </message>
     <message>
         <source>There is no network “%1”; known are: %2</source>
@@ -6163,7 +6322,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Kubernetes has no address yet; give it a virtual one (vip)</source>
-        <translation>Kubernetes non ha ancora un indirizzo; dargliene uno virtuale (vip)</translation>
+        <translation>Kubernetes non ha ancora un indirizzo; dagliene uno virtuale (vip)</translation>
     </message>
     <message>
         <source>“%1” is no host name</source>
@@ -6179,7 +6338,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>An endpoint address must be that of the only control plane; with several, write vip</source>
-        <translation>L&apos;indirizzo dell&apos;endpoint deve essere quello dell&apos;unico control plane; se sono più d&apos;uno, scrivere vip</translation>
+        <translation>L&apos;indirizzo dell&apos;endpoint deve essere quello dell&apos;unico control plane; se sono più d&apos;uno, scrivi vip</translation>
     </message>
     <message>
         <source>“%1” is on %2, and each has a gateway; leave it to the one on which the machines are to talk to each other</source>
@@ -6187,7 +6346,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The cluster&apos;s endpoint is an address in none of them, or a name, so it does not tell which one that is.</source>
-        <translation>L’accesso al cluster è un indirizzo in nessuna di esse, o un nome, quindi non dice quale sia.</translation>
+        <translation>L’endpoint del cluster è un indirizzo in nessuna di esse, o un nome, quindi non dice quale sia.</translation>
     </message>
     <message>
         <source>The pool %1 is in none of the networks</source>
@@ -6211,11 +6370,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Write its registry, name and version: ghcr.io/tazlab/blog:1.4.</source>
-        <translation>Scrivi registro, nome e versione: ghcr.io/tazlab/blog:1.4.</translation>
+        <translation>Scrivi registry, nome e versione: ghcr.io/tazlab/blog:1.4.</translation>
     </message>
     <message>
-        <source>“%1” has no version, and may be another image at the next birth</source>
-        <translation>“%1” non ha una versione, e alla prossima nascita può essere un’altra immagine</translation>
+        <source>“%1” has no version, and may be another image at the next deploy</source>
+        <translation>“%1” non ha una versione, e al prossimo deploy può essere un’altra immagine</translation>
     </message>
     <message>
         <source>Add the version: %1:1.4.</source>
@@ -6223,7 +6382,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Images cannot be tagged with the branch “%1”</source>
-        <translation>Le immagini non possono essere etichettate con il ramo “%1”</translation>
+        <translation>Le immagini non possono essere etichettate con il branch “%1”</translation>
     </message>
     <message>
         <source>Take one of letters, digits, dots and dashes: main.</source>
@@ -6251,7 +6410,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Write up to %1 small letters, digits and dashes, a letter first.</source>
-        <translation>Scrivere fino a %1 lettere minuscole, cifre e trattini, con una lettera all&apos;inizio.</translation>
+        <translation>Scrivi fino a %1 lettere minuscole, cifre e trattini, con una lettera all&apos;inizio.</translation>
     </message>
     <message>
         <source>“%1” is the namespace of something else</source>
@@ -6259,7 +6418,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Give the application another name.</source>
-        <translation>Dare all&apos;applicazione un altro nome.</translation>
+        <translation>Dai all&apos;applicazione un altro nome.</translation>
     </message>
     <message>
         <source>Nothing gives the ingress an address, and it waits for one for ever</source>
@@ -6270,24 +6429,24 @@ Dopo: %2</translation>
         <translation>Scrivi indirizzi liberi di una rete in components.metallb.pool.</translation>
     </message>
     <message>
-        <source>“%1” is no name on the web</source>
-        <translation>“%1” non è un nome sul web</translation>
+        <source>“%1” is not a valid host name</source>
+        <translation>“%1” non è un nome host valido</translation>
     </message>
     <message>
         <source>Write a name, without https:// and without a path.</source>
-        <translation>Scrivere un nome, senza https:// e senza percorso.</translation>
+        <translation>Scrivi un nome, senza https:// e senza percorso.</translation>
     </message>
     <message>
-        <source>%1 leads to “%2” already</source>
-        <translation>%1 porta già a “%2”</translation>
+        <source>%1 already routes to “%2”</source>
+        <translation>%1 è già instradato a “%2”</translation>
     </message>
     <message>
-        <source>Give each application a name of its own on the web.</source>
-        <translation>Dare a ogni applicazione un nome proprio sul web.</translation>
+        <source>Give each application its own host name.</source>
+        <translation>Dai a ogni applicazione un nome host diverso.</translation>
     </message>
     <message>
-        <source>Nothing leads people to %1: the castle has no ingress</source>
-        <translation>Niente porta le persone a %1: il castello non ha un ingress</translation>
+        <source>No ingress serves %1: the castle has none</source>
+        <translation>Nessun ingress serve %1: il castello non ne ha</translation>
     </message>
     <message>
         <source>Add components.traefik, and free addresses of a network as components.metallb.pool.</source>
@@ -6302,16 +6461,16 @@ Dopo: %2</translation>
         <translation>Le applicazioni arrivano sul cluster tramite Flux, che non c’è</translation>
     </message>
     <message>
-        <source>%1 cannot be the IPv6 half of %2</source>
-        <translation>%1 non può essere la metà IPv6 di %2</translation>
+        <source>%1 cannot be the IPv6 subnet of %2</source>
+        <translation>%1 non può essere la subnet IPv6 di %2</translation>
     </message>
     <message>
         <source>The network itself has IPv4 addresses, and this one is a /64 or larger, for example fd00:1::/64.</source>
         <translation>La rete stessa ha indirizzi IPv4, e questa è una /64 o più grande, per esempio fd00:1::/64.</translation>
     </message>
     <message>
-        <source>The gateway %1 is not in the network&apos;s IPv6 half</source>
-        <translation>Il gateway %1 non è nella metà IPv6 della rete</translation>
+        <source>The gateway %1 is not in the network&apos;s IPv6 subnet</source>
+        <translation>Il gateway %1 non è nella subnet IPv6 della rete</translation>
     </message>
     <message>
         <source>Write the address that your router has there, or nothing where the router tells it by itself.</source>
@@ -6355,11 +6514,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Take other addresses in “%1”.</source>
-        <translation>Usare altri indirizzi in “%1”.</translation>
+        <translation>Usa altri indirizzi in “%1”.</translation>
     </message>
     <message>
         <source>Take other addresses in “%1”, or correct “%2”.</source>
-        <translation>Usare altri indirizzi in “%1”, o correggere “%2”.</translation>
+        <translation>Usa altri indirizzi in “%1”, o correggi “%2”.</translation>
     </message>
     <message>
         <source>This remote holds a password or token, for everybody to read</source>
@@ -6367,19 +6526,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Take it out, revoke it, and keep a new one with “castello secret set NAME”; credentials names it.</source>
-        <translation>Toglierlo, revocarlo e conservarne uno nuovo con “castello secret set NOME”; credentials lo nomina.</translation>
+        <translation>Toglilo, revocalo e conservane uno nuovo con “castello secret set NOME”; credentials lo nomina.</translation>
     </message>
     <message>
-        <source>This remote is an example; write your repository&apos;s</source>
-        <translation>Questo remote è un esempio; scrivere quello del proprio repository</translation>
+        <source>This remote is an example; enter the address of your own repository</source>
+        <translation>Questo remote è un esempio; inserisci l&apos;indirizzo del tuo repository</translation>
     </message>
     <message>
         <source>Flux does not reach this remote; write an address with ssh:// or https://</source>
-        <translation>Flux non raggiunge questo remoto; scrivi un indirizzo con ssh:// o https://</translation>
+        <translation>Flux non raggiunge questo remote; scrivi un indirizzo con ssh:// o https://</translation>
     </message>
     <message>
         <source>Flux needs the remote as an address: write %1</source>
-        <translation>A Flux serve il remote come indirizzo: scrivere %1</translation>
+        <translation>A Flux serve il remote come indirizzo: scrivi %1</translation>
     </message>
     <message>
         <source>“%1” is no folder within the repository</source>
@@ -6391,7 +6550,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Write small letters, digits and dashes, with a letter or digit at both ends.</source>
-        <translation>Scrivere lettere minuscole, cifre e trattini, con una lettera o una cifra a entrambe le estremità.</translation>
+        <translation>Scrivi lettere minuscole, cifre e trattini, con una lettera o una cifra a entrambe le estremità.</translation>
     </message>
     <message>
         <source>“%1” cannot be the name of a castle</source>
@@ -6415,7 +6574,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Give the group that was never deployed another id.</source>
-        <translation>Dai un altro id al gruppo che non è mai stato installato.</translation>
+        <translation>Dai un altro id al gruppo di cui non è mai stato fatto il deploy.</translation>
     </message>
     <message>
         <source>“%1” is not an e-mail address</source>
@@ -6427,7 +6586,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>This e-mail address is an example, which the issuer refuses; write yours</source>
-        <translation>Questo indirizzo e-mail è un esempio, che l&apos;autorità emittente rifiuta; scrivere il proprio</translation>
+        <translation>Questo indirizzo e-mail è un esempio, che l&apos;autorità emittente rifiuta; scrivi il tuo</translation>
     </message>
     <message>
         <source>Nothing says which token opens your DNS</source>
@@ -6451,7 +6610,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Labels of kubernetes.io are its own; take a domain of yours. With one that is refused, the machine gets none at all.</source>
-        <translation>Le etichette di kubernetes.io sono le sue; prendere un dominio proprio. Con una rifiutata, la macchina non ne riceve nessuna.</translation>
+        <translation>Le etichette di kubernetes.io sono le sue; prendi un tuo dominio. Con una rifiutata, la macchina non ne riceve nessuna.</translation>
     </message>
     <message>
         <source>Remove the label</source>
@@ -6474,20 +6633,20 @@ Dopo: %2</translation>
         <translation>Ogni macchina ne riceve una /%1 per i suoi pod.</translation>
     </message>
     <message>
-        <source>Without kube-proxy nothing leads services to their pods: flannel does not</source>
-        <translation>Senza kube-proxy nulla porta i servizi ai loro pod: flannel non lo fa</translation>
+        <source>Without kube-proxy nothing routes services to their pods: flannel does not</source>
+        <translation>Senza kube-proxy nulla instrada i servizi ai loro pod: flannel non lo fa</translation>
     </message>
     <message>
         <source>“%1=%2” is no taint; write it like %3</source>
-        <translation>“%1=%2” non è un taint; scriverlo come %3</translation>
+        <translation>“%1=%2” non è un taint; scrivilo come %3</translation>
     </message>
     <message>
         <source>Workers refuse a config with %1; move this patch to the group of the control planes</source>
-        <translation>I worker rifiutano una configurazione con %1; spostare questa modifica nel gruppo dei control plane</translation>
+        <translation>I worker rifiutano una configurazione con %1; sposta questa patch nel gruppo dei control plane</translation>
     </message>
     <message>
         <source>“%1” is no address of a registry; write it like %2</source>
-        <translation>“%1” non è l&apos;indirizzo di un registry; scriverlo come %2</translation>
+        <translation>“%1” non è l&apos;indirizzo di un registry; scrivilo come %2</translation>
     </message>
     <message>
         <source>There is no provider “%1”; known are: %2</source>
@@ -6495,11 +6654,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 of memory is too little for Talos; give %2 at least</source>
-        <translation>%1 di memoria sono troppo pochi per Talos; darne almeno %2</translation>
+        <translation>%1 di memoria sono troppo pochi per Talos; assegnane almeno %2</translation>
     </message>
     <message>
         <source>A system disk of %1 is too small for Talos; give %2 at least</source>
-        <translation>Un disco di sistema di %1 è troppo piccolo per Talos; dare almeno %2</translation>
+        <translation>Un disco di sistema di %1 è troppo piccolo per Talos; dai almeno %2</translation>
     </message>
     <message numerus="yes">
         <source>A control plane should have %n core(s) or more</source>
@@ -6513,19 +6672,19 @@ Dopo: %2</translation>
         <translation>Non ci sono macchine control plane; un cluster ne richiede almeno una</translation>
     </message>
     <message numerus="yes">
-        <source>%n control planes bear no more failures than one fewer; take an odd number</source>
+        <source>%n control planes tolerate no more failures than one fewer; use an odd number</source>
         <translation>
-            <numerusform>%n control plane non tollera più guasti di uno in meno; scegliere un numero dispari</numerusform>
-            <numerusform>%n control plane non tollerano più guasti di uno in meno; scegliere un numero dispari</numerusform>
+            <numerusform>%n control plane non tollera più guasti di uno in meno; scegli un numero dispari</numerusform>
+            <numerusform>%n control plane non tollerano più guasti di uno in meno; scegli un numero dispari</numerusform>
         </translation>
     </message>
     <message>
-        <source>etcd works while more than half of its members do: %1 of %2 must live.</source>
-        <translation>etcd funziona finché funziona più della metà dei suoi membri: devono restare vivi %1 su %2.</translation>
+        <source>etcd needs a majority of its members: %1 of %2 must be up.</source>
+        <translation>etcd richiede la maggioranza dei membri: devono essere attivi %1 su %2.</translation>
     </message>
     <message>
-        <source>All control planes live on %1; when it is gone, so is the cluster</source>
-        <translation>Tutti i control plane vivono su %1; quando manca lui, manca il cluster</translation>
+        <source>All control planes are on %1; if it fails, so does the cluster</source>
+        <translation>Tutti i control plane sono su %1; se si guasta, si ferma il cluster</translation>
     </message>
     <message numerus="yes">
         <source>The castle has %n host(s). With the control planes on several of them etcd bears the loss of one.</source>
@@ -6535,16 +6694,16 @@ Dopo: %2</translation>
         </translation>
     </message>
     <message>
-        <source>“%1” has no host to live on; name one, for example [home/%2]</source>
-        <translation>“%1” non ha un host su cui vivere; indicarne uno, per esempio [home/%2]</translation>
+        <source>“%1” has no host; name one, for example [home/%2]</source>
+        <translation>“%1” non ha un host; indicane uno, per esempio [home/%2]</translation>
     </message>
     <message>
         <source>“%1” cannot be the name of a data disk; write up to 34 letters, digits and dashes</source>
-        <translation>“%1” non può essere il nome di un disco dati; scrivere fino a 34 lettere, cifre e trattini</translation>
+        <translation>“%1” non può essere il nome di un disco dati; scrivi fino a 34 lettere, cifre e trattini</translation>
     </message>
     <message>
         <source>A data disk of %1 is too small; give %2 at least</source>
-        <translation>Un disco dati di %1 è troppo piccolo; dare almeno %2</translation>
+        <translation>Un disco dati di %1 è troppo piccolo; dai almeno %2</translation>
     </message>
     <message>
         <source>“%1” gives no keys for disks</source>
@@ -6567,7 +6726,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>No machine has a data disk for Longhorn; write dataDisks: {longhorn: 100GiB} in a group</source>
-        <translation>Nessuna macchina ha un disco dati per Longhorn; scrivere dataDisks: {longhorn: 100GiB} in un gruppo</translation>
+        <translation>Nessuna macchina ha un disco dati per Longhorn; scrivi dataDisks: {longhorn: 100GiB} in un gruppo</translation>
     </message>
     <message numerus="yes">
         <source>Only %n machine(s) have a data disk for Longhorn, so volumes stay degraded</source>
@@ -6578,15 +6737,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Set %1 to %2</source>
-        <translation>Impostare %1 a %2</translation>
+        <translation>Imposta %1 a %2</translation>
     </message>
     <message>
         <source>Add host %2 and place %1 there</source>
-        <translation>Aggiungere l&apos;host %2 e collocarvi %1</translation>
+        <translation>Aggiungi l&apos;host %2 e colloca lì %1</translation>
     </message>
     <message>
         <source>Place %1 on %2</source>
-        <translation>Collocare %1 su %2</translation>
+        <translation>Colloca %1 su %2</translation>
     </message>
     <message>
         <source>Spread %1 over all hosts</source>
@@ -6594,19 +6753,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Add network %2 and connect %1</source>
-        <translation>Aggiungere la rete %2 e collegarvi %1</translation>
+        <translation>Aggiungi la rete %2 e collega %1</translation>
     </message>
     <message>
         <source>Connect %1 to %2</source>
-        <translation>Collegare %1 a %2</translation>
+        <translation>Collega %1 a %2</translation>
     </message>
     <message>
         <source>Add data disks for Longhorn</source>
-        <translation>Aggiungere dischi dati per Longhorn</translation>
+        <translation>Aggiungi dischi dati per Longhorn</translation>
     </message>
     <message>
         <source>“%1” is no known version; write it like %2</source>
-        <translation>“%1” non è una versione conosciuta; scriverla come %2</translation>
+        <translation>“%1” non è una versione conosciuta; scrivila come %2</translation>
     </message>
     <message>
         <source>There is no Talos contract %1; known are v1.%2 to v1.%3</source>
@@ -6614,7 +6773,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Talos %1 does not understand machine configs of the newer contract %2</source>
-        <translation>Talos %1 non comprende i machine config del contract più recente %2</translation>
+        <translation>Talos %1 non comprende le machine config del contratto più recente %2</translation>
     </message>
     <message>
         <source>Take a newer Talos, or the contract of this one.</source>
@@ -6634,7 +6793,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“gitops.workloads” needs Flux; write its version as versions.flux</source>
-        <translation>“gitops.workloads” richiede Flux; scriverne la versione come versions.flux</translation>
+        <translation>“gitops.workloads” richiede Flux; scrivine la versione come versions.flux</translation>
     </message>
     <message>
         <source>“cni: cilium” needs a version; write it as versions.cilium</source>
@@ -6642,23 +6801,23 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“components.longhorn” needs a version; write it as versions.longhorn</source>
-        <translation>“components.longhorn” richiede una versione; scriverla come versions.longhorn</translation>
+        <translation>“components.longhorn” richiede una versione; scrivila come versions.longhorn</translation>
     </message>
     <message>
         <source>The text is not UTF-8 here; save the file in UTF-8</source>
-        <translation>Qui il testo non è UTF-8; salvare il file in UTF-8</translation>
+        <translation>Qui il testo non è UTF-8; salva il file in UTF-8</translation>
     </message>
     <message>
         <source>There is a control character here; remove it</source>
-        <translation>Qui c&apos;è un carattere di controllo; eliminarlo</translation>
+        <translation>Qui c&apos;è un carattere di controllo; eliminalo</translation>
     </message>
     <message>
         <source>There is a lone carriage return here; end lines with a line feed</source>
-        <translation>Qui c&apos;è un ritorno a capo (CR) isolato; terminare le righe con LF</translation>
+        <translation>Qui c&apos;è un ritorno a capo (CR) isolato; termina le righe con LF</translation>
     </message>
     <message>
         <source>“%1” is not a path; write keys with dots between them, for example groups.worker.count</source>
-        <translation>“%1” non è un percorso; scrivere le chiavi separate da punti, per esempio groups.worker.count</translation>
+        <translation>“%1” non è un percorso; scrivi le chiavi separate da punti, per esempio groups.worker.count</translation>
     </message>
     <message>
         <source>There is no place “%1” in the document</source>
@@ -6670,42 +6829,42 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>A key is missing here; write one before the colon</source>
-        <translation>Qui manca una chiave; scriverne una prima dei due punti</translation>
+        <translation>Qui manca una chiave; scrivine una prima dei due punti</translation>
     </message>
     <message>
         <source>An alias cannot be a key; write the key itself</source>
-        <translation>Un alias non può essere una chiave; scrivere la chiave stessa</translation>
+        <translation>Un alias non può essere una chiave; scrivi la chiave stessa</translation>
     </message>
     <message>
         <source>This alias stands inside the value it refers to; write the value out</source>
-        <translation>Questo alias si trova dentro il valore a cui si riferisce; scrivere il valore per esteso</translation>
+        <translation>Questo alias si trova dentro il valore a cui si riferisce; scrivi il valore per esteso</translation>
     </message>
     <message>
         <source>The key “%1” is not text for YAML; put it in quotes: &quot;%1&quot;</source>
-        <translation>Per YAML la chiave “%1” non è un testo; metterla tra virgolette: &quot;%1&quot;</translation>
+        <translation>Per YAML la chiave “%1” non è un testo; mettila tra virgolette: &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Merging with “&lt;&lt;” is not supported; write the keys out</source>
-        <translation>L&apos;unione con “&lt;&lt;” non è supportata; scrivere le chiavi per esteso</translation>
+        <translation>L&apos;unione con “&lt;&lt;” non è supportata; scrivi le chiavi per esteso</translation>
     </message>
     <message>
         <source>A list or a mapping cannot be a key; use a text</source>
-        <translation>Una lista o una mappa non può essere una chiave; usare un testo</translation>
+        <translation>Una lista o una mappa non può essere una chiave; usa un testo</translation>
     </message>
     <message numerus="yes">
         <source>This is nested deeper than %n level(s); flatten it</source>
         <translation>
-            <numerusform>L&apos;annidamento qui supera %n livello; appiattirlo</numerusform>
-            <numerusform>L&apos;annidamento qui supera %n livelli; appiattirlo</numerusform>
+            <numerusform>L&apos;annidamento qui supera %n livello; appiattiscilo</numerusform>
+            <numerusform>L&apos;annidamento qui supera %n livelli; appiattiscilo</numerusform>
         </translation>
     </message>
     <message>
         <source>The key “%1” stands here twice; remove one of them</source>
-        <translation>La chiave “%1” qui compare due volte; eliminarne una</translation>
+        <translation>La chiave “%1” qui compare due volte; eliminane una</translation>
     </message>
     <message>
         <source>The aliases unfold to too many values; write fewer</source>
-        <translation>Gli alias si espandono in troppi valori; scriverne meno</translation>
+        <translation>Gli alias si espandono in troppi valori; scrivine meno</translation>
     </message>
     <message>
         <source>This bracket is never closed; its end is a “%1”</source>
@@ -6721,7 +6880,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The text is larger than 16 MiB; split it</source>
-        <translation>Il testo supera 16 MiB; dividerlo</translation>
+        <translation>Il testo supera 16 MiB; dividilo</translation>
     </message>
     <message>
         <source>The YAML cannot be read: %1</source>
@@ -6733,7 +6892,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>There is a second document in the text; remove the line “---” and what follows it</source>
-        <translation>Nel testo c&apos;è un secondo documento; eliminare la riga “---” e quanto la segue</translation>
+        <translation>Nel testo c&apos;è un secondo documento; elimina la riga “---” e quanto la segue</translation>
     </message>
     <message>
         <source>it is a container</source>
@@ -6741,19 +6900,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>it is a template; clone it and adopt the clone</source>
-        <translation>è un template; clonarlo e adottare il clone</translation>
+        <translation>è un template; clonalo e adotta il clone</translation>
     </message>
     <message>
         <source>it belongs to another castle (%1); destroy it there</source>
-        <translation>appartiene a un altro castello (%1); distruggerla da lì</translation>
+        <translation>appartiene a un altro castello (%1); distruggila da lì</translation>
     </message>
     <message>
         <source>it is locked (%1); wait until that has ended</source>
-        <translation>è bloccata (%1); attendere che finisca</translation>
+        <translation>è bloccata (%1); attendi che finisca</translation>
     </message>
     <message>
         <source>it runs; shut it down first</source>
-        <translation>è in funzione; spegnerla prima</translation>
+        <translation>è in funzione; spegnila prima</translation>
     </message>
     <message>
         <source>it is %1 of this castle already</source>
@@ -6761,15 +6920,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 is VM %2 already; take that one away first</source>
-        <translation>%1 è già la VM %2; togliere prima quella</translation>
+        <translation>%1 è già la VM %2; togli prima quella</translation>
     </message>
     <message>
         <source>it is a copy of %1 with the same address inside; destroy it by hand</source>
-        <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggerla a mano</translation>
+        <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggila a mano</translation>
     </message>
     <message>
         <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
-        <translation>anche un&apos;altra VM porta l&apos;identità di %1, vedi “castello status”; eliminare prima quella</translation>
+        <translation>anche un&apos;altra VM porta l&apos;identità di %1, vedi “castello status”; elimina prima quella</translation>
     </message>
     <message>
         <source>VM %1 (%2) cannot be adopted: %3</source>
@@ -6785,7 +6944,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>its disks must be as the castle says, and they are never touched here (%1: %2, wanted %3); add or grow them by hand</source>
-        <translation>i suoi dischi devono essere come dice il castello, e qui non vengono mai toccati (%1: %2, richiesto %3); aggiungerli o ingrandirli a mano</translation>
+        <translation>i suoi dischi devono essere come dice il castello, e qui non vengono mai toccati (%1: %2, richiesto %3); aggiungili o ingrandiscili a mano</translation>
     </message>
     <message>
         <source>none</source>
@@ -6798,7 +6957,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of this castle; change the address, or remove that VM</source>
-        <translation>l&apos;indirizzo %1 di %2 appartiene alla VM %3 (%4) su %5, che non è di questo castello; cambiare l&apos;indirizzo o rimuovere quella VM</translation>
+        <translation>l&apos;indirizzo %1 di %2 appartiene alla VM %3 (%4) su %5, che non è di questo castello; cambia l&apos;indirizzo o rimuovi quella VM</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -6807,7 +6966,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>machines of this castle exist and its secrets %1 are not here; restore the file from Git: without it nobody can talk to them, and new secrets would make a second cluster</source>
-        <translation>esistono macchine di questo castello e i suoi segreti %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con loro, e segreti nuovi creerebbero un secondo cluster</translation>
+        <translation>esistono macchine di questo castello e i suoi segreti %1 non sono qui; ripristina il file da Git: senza di esso nessuno può parlare con loro, e segreti nuovi creerebbero un secondo cluster</translation>
     </message>
     <message>
         <source>the provider is not ready for this castle; nothing was done:
@@ -6817,11 +6976,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 is protected; set metadata.protected to false first</source>
-        <translation>%1 è protetto; impostare prima metadata.protected su false</translation>
+        <translation>%1 è protetto; imposta prima metadata.protected su false</translation>
     </message>
     <message>
         <source>etcd cannot be backed up into the folder %1; check who owns it, its permissions and whether its disk is full or mounted read-only</source>
-        <translation>non si può salvare etcd nella cartella %1; controllare a chi appartiene, i permessi, e se il disco è pieno o montato in sola lettura</translation>
+        <translation>non si può salvare etcd nella cartella %1; controlla a chi appartiene, i permessi, e se il disco è pieno o montato in sola lettura</translation>
     </message>
     <message>
         <source>the snapshot %1 cannot be read</source>
@@ -6829,11 +6988,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 holds no whole snapshot of etcd; name another one</source>
-        <translation>%1 non contiene uno snapshot completo di etcd; indicarne un altro</translation>
+        <translation>%1 non contiene uno snapshot completo di etcd; indicane un altro</translation>
     </message>
     <message>
         <source>there are no secrets at %1; the first deploy makes them</source>
-        <translation>non ci sono segreti in %1; li crea la prima creazione</translation>
+        <translation>non ci sono segreti in %1; li crea il primo deploy</translation>
     </message>
     <message>
         <source>cancelled</source>
@@ -6849,15 +7008,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 is being written by somebody else; wait until that is over</source>
-        <translation>qualcun altro sta scrivendo %1; attendere che finisca</translation>
+        <translation>qualcun altro sta scrivendo %1; attendi che finisca</translation>
     </message>
     <message>
         <source>nothing can be written into the folder %1; check who owns it, its permissions and whether its disk is mounted read-only</source>
-        <translation>non si può scrivere nulla nella cartella %1; controllare a chi appartiene, i permessi, e se il disco è montato in sola lettura</translation>
+        <translation>non si può scrivere nulla nella cartella %1; controlla a chi appartiene, i permessi, e se il disco è montato in sola lettura</translation>
     </message>
     <message>
         <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
-        <translation>%1 non si è potuto scrivere per intero, e non ne è rimasto nulla; fare spazio su quel disco</translation>
+        <translation>%1 non si è potuto scrivere per intero, e non ne è rimasto nulla; fai spazio su quel disco</translation>
     </message>
     <message>
         <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
@@ -6865,15 +7024,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
-        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggere la sua VM ed eseguire di nuovo questo comando; non è stato fatto nulla</translation>
+        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggi la sua VM ed esegui di nuovo questo comando; non è stato fatto nulla</translation>
     </message>
     <message>
         <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
-        <translation>%1 possono avere ancora i dati di etcd e sono la maggioranza: dare loro qualche minuto per ritrovarsi. Se non ci riusciranno mai, indicare con --from lo snapshot che deve prenderne il posto; non è stato fatto nulla</translation>
+        <translation>%1 possono avere ancora i dati di etcd e sono la maggioranza: dai loro qualche minuto per ritrovarsi. Se non ci riusciranno mai, indica con --from lo snapshot che deve prenderne il posto; non è stato fatto nulla</translation>
     </message>
     <message>
         <source>no control plane has data of etcd, and no snapshot lies in %1; name one with --from</source>
-        <translation>nessun control plane ha dati di etcd, e in %1 non c’è alcuno snapshot; indicarne uno con --from</translation>
+        <translation>nessun control plane ha dati di etcd, e in %1 non c’è alcuno snapshot; indicane uno con --from</translation>
     </message>
     <message>
         <source>%1 to come back without its data of etcd</source>
@@ -6881,7 +7040,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 did not come back after its data of etcd was wiped; look at its console, then run this again</source>
-        <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guardare la sua console, poi eseguire di nuovo questo comando</translation>
+        <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guarda la sua console, poi esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>%1 to take the snapshot</source>
@@ -6889,7 +7048,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 did not take the snapshot; run this again</source>
-        <translation>%1 non ha preso lo snapshot; eseguire di nuovo questo comando</translation>
+        <translation>%1 non ha preso lo snapshot; esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>etcd to come up on %1</source>
@@ -6897,7 +7056,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; run this again, perhaps with another one after --from</source>
-        <translation>etcd non è partito su %1 con quello snapshot. “talosctl logs etcd” dice perché; eseguire di nuovo questo comando, eventualmente con un altro snapshot dopo --from</translation>
+        <translation>etcd non è partito su %1 con quello snapshot. “talosctl logs etcd” dice perché; esegui di nuovo questo comando, eventualmente con un altro snapshot dopo --from</translation>
     </message>
     <message>
         <source>the data of etcd to come from %1</source>
@@ -6909,23 +7068,23 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the castle&apos;s secrets %1 are not here; restore the file from Git: without it nobody can talk to its machines</source>
-        <translation>i segreti del castello %1 non sono qui; ripristinare il file da Git: senza di esso nessuno può parlare con le sue macchine</translation>
+        <translation>i segreti del castello %1 non sono qui; ripristina il file da Git: senza di esso nessuno può parlare con le sue macchine</translation>
     </message>
     <message>
         <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
-        <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendere che risponda, o avviarla; se non risponderà mai, distruggere la sua VM. Poi eseguire di nuovo questo comando</translation>
+        <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendi che risponda, o avviala; se non risponderà mai, distruggi la sua VM. Poi esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
-        <translation>non c’è alcun control plane su cui recuperare etcd; “castello deploy” crea le macchine. Poi eseguire di nuovo questo comando</translation>
+        <translation>non c’è alcun control plane su cui recuperare etcd; “castello deploy” crea le macchine. Poi esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>the folder %1 cannot be made; check its permissions and the free space</source>
-        <translation>impossibile creare la cartella %1; controllarne i permessi e lo spazio libero</translation>
+        <translation>impossibile creare la cartella %1; controllane i permessi e lo spazio libero</translation>
     </message>
     <message>
         <source>%1 cannot be written; check its permissions and the free space</source>
-        <translation>%1 non si può scrivere; controllarne i permessi e lo spazio libero</translation>
+        <translation>%1 non si può scrivere; controllane i permessi e lo spazio libero</translation>
     </message>
     <message>
         <source>%1 is not YAML: a mistake of Castello</source>
@@ -6946,8 +7105,8 @@ Dopo: %2</translation>
     <message numerus="yes">
         <source>%n commit(s) of yours</source>
         <translation>
-            <numerusform>%n commit di chi usa questo computer</numerusform>
-            <numerusform>%n commit di chi usa questo computer</numerusform>
+            <numerusform>%n tuo commit</numerusform>
+            <numerusform>%n tuoi commit</numerusform>
         </translation>
     </message>
     <message>
@@ -6956,7 +7115,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the castle names no operator who may read its secrets. “castello identity new” makes an age identity and prints its recipient; put that into secrets.operators</source>
-        <translation>il castello non indica nessun operatore che possa leggerne i segreti. “castello identity new” crea un&apos;identità age e ne stampa il destinatario; inserirlo in secrets.operators</translation>
+        <translation>il castello non indica nessun operatore che possa leggerne i segreti. “castello identity new” crea un&apos;identità age e ne stampa il destinatario; inseriscilo in secrets.operators</translation>
     </message>
     <message>
         <source>there is no operator&apos;s age identity in %1. “castello identity new” makes one, “castello secret set %2” stores one that you have</source>
@@ -7031,8 +7190,8 @@ Dopo: %2</translation>
         <translation>non confrontato: %1</translation>
     </message>
     <message>
-        <source>Flux brings about nothing on this cluster; deploy the castle first</source>
-        <translation>Flux non porta nulla su questo cluster; fai prima il deploy del castello</translation>
+        <source>Flux manages nothing on this cluster; deploy the castle first</source>
+        <translation>Flux non gestisce nulla su questo cluster; fai prima il deploy del castello</translation>
     </message>
     <message>
         <source>Flux has no part “%1”; there are: %2</source>
@@ -7047,8 +7206,8 @@ Dopo: %2</translation>
         <translation>l’identità age di %1, che serve al cluster per leggere i workload cifrati, non è in %2; prendi quel file da Git, o crea una nuova identità con “castello identity cluster”</translation>
     </message>
     <message>
-        <source>rests: somebody told Flux to leave it as it is</source>
-        <translation>in pausa: qualcuno ha detto a Flux di lasciarla com&apos;è</translation>
+        <source>Suspended</source>
+        <translation>Sospeso</translation>
     </message>
     <message>
         <source>line %1: %2</source>
@@ -7059,8 +7218,8 @@ Dopo: %2</translation>
         <translation>non è stato possibile leggere il repository dei workload: %1</translation>
     </message>
     <message>
-        <source>Flux could not be looked at: %1</source>
-        <translation>non è stato possibile guardare Flux: %1</translation>
+        <source>Flux could not be checked: %1</source>
+        <translation>impossibile verificare Flux: %1</translation>
     </message>
     <message>
         <source>no volume</source>
@@ -7072,12 +7231,12 @@ Dopo: %2</translation>
         <translation>%1 sta modificando questo castello dal %2</translation>
     </message>
     <message>
-        <source>%1; wait until that run is over. If that computer is gone, its word counts until %2</source>
-        <translation>%1; attendere la fine di quell&apos;esecuzione. Se quel computer non c&apos;è più, la sua parola vale fino al %2</translation>
+        <source>%1; wait until that run is over. If that computer is gone, its lock holds until %2</source>
+        <translation>%1; attendi la fine di quell&apos;esecuzione. Se quel computer non c&apos;è più, il suo lock vale fino al %2</translation>
     </message>
     <message>
         <source>%1 runs, but its host %2 is cut off from the others; see that the host reaches the others again</source>
-        <translation>%1 è in funzione, ma il suo host %2 è tagliato fuori dagli altri; fare in modo che l’host li raggiunga di nuovo</translation>
+        <translation>%1 è in funzione, ma il suo host %2 è tagliato fuori dagli altri; fai in modo che l’host li raggiunga di nuovo</translation>
     </message>
     <message>
         <source>all services of the machine to run</source>
@@ -7137,7 +7296,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>give each castle a folder of its own, or another secrets.bundle</source>
-        <translation>dare a ogni castello una cartella propria, o un altro secrets.bundle</translation>
+        <translation>dai a ogni castello una cartella propria, o un altro secrets.bundle</translation>
     </message>
     <message>
         <source>there is no age identity in %1 that could open the castle&apos;s secrets</source>
@@ -7157,7 +7316,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>add your recipient to secrets.operators: %1</source>
-        <translation>aggiungere il proprio destinatario a secrets.operators: %1</translation>
+        <translation>aggiungi il tuo destinatario a secrets.operators: %1</translation>
     </message>
     <message>
         <source>Make me an operator</source>
@@ -7178,7 +7337,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
-        <translation>un recupero di etcd è stato iniziato e non è finito; eseguire di nuovo “castello recover FILE”, poi il deploy</translation>
+        <translation>un recupero di etcd è stato iniziato e non è finito; esegui di nuovo “castello recover FILE”, poi il deploy</translation>
     </message>
     <message>
         <source>a majority of etcd&apos;s members; %1 has its data</source>
@@ -7190,7 +7349,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
-        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo riporta; per iniziare un cluster nuovo e vuoto, distruggere il castello ed eseguire di nuovo il deploy</translation>
+        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo riporta; per iniziare un cluster nuovo e vuoto, distruggi il castello ed esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>time to be synced and the container runtime to be healthy</source>
@@ -7210,11 +7369,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 has data of an etcd that the others are no members of: it was away while that was recovered. Take it out of the castle (absent: true) and deploy, then put it back and deploy again: it is made anew</source>
-        <translation>%1 ha dati di un etcd di cui gli altri non sono membri: era assente mentre veniva recuperato. Toglierla dal castello (absent: true) ed eseguire il deploy, poi rimetterla e ripetere il deploy: viene ricreata</translation>
+        <translation>%1 ha dati di un etcd di cui gli altri non sono membri: era assente mentre veniva recuperato. Toglila dal castello (absent: true) ed esegui il deploy, poi rimettila e ripeti il deploy: viene ricreata</translation>
     </message>
     <message>
-        <source>etcd to be well on %1</source>
-        <translation>in attesa che etcd stia bene su %1</translation>
+        <source>etcd to be healthy on %1</source>
+        <translation>in attesa che etcd sia sano su %1</translation>
     </message>
     <message>
         <source>%1 to leave etcd</source>
@@ -7229,12 +7388,12 @@ Dopo: %2</translation>
         <translation>nessun altro control plane risponde; non è stato rimosso nulla</translation>
     </message>
     <message>
-        <source>Flux was told to leave the repository unread; “castello flux resume” lets it read again</source>
-        <translation>A Flux è stato detto di non leggere il repository; “castello flux resume” lo fa leggere di nuovo</translation>
+        <source>Flux&apos;s Git source is suspended; “castello flux resume” resumes it</source>
+        <translation>La sorgente Git di Flux è sospesa; “castello flux resume” la riprende</translation>
     </message>
     <message>
         <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
-        <translation>il repository dei workload non è aperto a tutti, e con https:// il cluster non ne ha la chiave; scrivere gitops.workloads.remote con ssh:// e rifare il deploy</translation>
+        <translation>il repository dei workload non è aperto a tutti, e con https:// il cluster non ne ha la chiave; scrivi gitops.workloads.remote con ssh:// e rifai il deploy</translation>
     </message>
     <message>
         <source>Flux to read the repository</source>
@@ -7250,19 +7409,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>this deploy key to be registered at the repository&apos;s server, to read only: %1</source>
-        <translation>che questa chiave di deploy sia registrata sul server del repository, in sola lettura: %1</translation>
+        <translation>che questa deploy key sia registrata sul server del repository, in sola lettura: %1</translation>
     </message>
     <message>
         <source>Flux cannot open an encrypted file of the workloads repository: it was encrypted for other keys than the cluster&apos;s. Encrypt it for secrets.cluster as well, push it, and deploy again</source>
-        <translation>Flux non riesce ad aprire un file cifrato del repository dei workload: è stato cifrato per chiavi diverse da quella del cluster. Cifralo anche per secrets.cluster, fai push e distribuisci di nuovo</translation>
+        <translation>Flux non riesce ad aprire un file cifrato del repository dei workload: è stato cifrato per chiavi diverse da quella del cluster. Cifralo anche per secrets.cluster, fai push e ripeti il deploy</translation>
     </message>
     <message>
         <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
-        <translation>Flux non riesce a leggere un file del repository dei workload; correggilo, fai push e distribuisci di nuovo</translation>
+        <translation>Flux non riesce a leggere un file del repository dei workload; correggilo, fai push e ripeti il deploy</translation>
     </message>
     <message>
-        <source>%1 needs %2, which Flux was told to leave as it is; “castello flux resume” lets it go on</source>
-        <translation>%1 ha bisogno di %2, che a Flux è stato detto di lasciare com&apos;è; “castello flux resume” la fa proseguire</translation>
+        <source>%1 needs %2, which is suspended; “castello flux resume” resumes it</source>
+        <translation>%1 richiede %2, che è sospesa; “castello flux resume” la riprende</translation>
     </message>
     <message>
         <source>Flux to begin with it</source>
@@ -7347,8 +7506,8 @@ Dopo: %2</translation>
         <translation>in attesa che il nodo Kubernetes sia Ready</translation>
     </message>
     <message>
-        <source>the machine to say how it is</source>
-        <translation>in attesa che la macchina dica come sta</translation>
+        <source>the machine to report its state</source>
+        <translation>in attesa che la macchina comunichi il suo stato</translation>
     </message>
     <message>
         <source>is Ready</source>
@@ -7359,8 +7518,8 @@ Dopo: %2</translation>
         <translation>non è più un nodo Kubernetes</translation>
     </message>
     <message>
-        <source>%1 pods to leave</source>
-        <translation>in attesa che i pod escano (rimasti: %1)</translation>
+        <source>%1 pods to be evicted</source>
+        <translation>in attesa dell&apos;eviction dei pod (rimasti: %1)</translation>
     </message>
     <message>
         <source>%1 to be allowed to leave: %2</source>
@@ -7392,7 +7551,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the workloads repository still asks for Longhorn, in lines that somebody changed: take %1 out there, and deploy again. Nothing was removed</source>
-        <translation>il repository dei workload chiede ancora Longhorn, in righe che qualcuno ha modificato: togliere lì %1 e ripetere il deploy. Non è stato rimosso nulla</translation>
+        <translation>il repository dei workload chiede ancora Longhorn, in righe che qualcuno ha modificato: togli lì %1 e ripeti il deploy. Non è stato rimosso nulla</translation>
     </message>
     <message>
         <source>Longhorn to be uninstalled: %1</source>
@@ -7408,23 +7567,23 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>another machine answers at %1: its SMBIOS UUID is %2, not %3. Free the address, then deploy again</source>
-        <translation>a %1 risponde un&apos;altra macchina: il suo UUID SMBIOS è %2, non %3. Liberare l&apos;indirizzo, poi ripetere il deploy</translation>
+        <translation>a %1 risponde un&apos;altra macchina: il suo UUID SMBIOS è %2, non %3. Libera l&apos;indirizzo, poi ripeti il deploy</translation>
     </message>
     <message>
         <source>%1 has no network card with the planned address %2; destroy and deploy it again</source>
-        <translation>%1 non ha una scheda di rete con l&apos;indirizzo pianificato %2; distruggere la macchina e ripetere il deploy</translation>
+        <translation>%1 non ha una scheda di rete con l&apos;indirizzo pianificato %2; distruggi la macchina e ripeti il deploy</translation>
     </message>
     <message>
         <source>%1 has no disk of %2 as planned; destroy and deploy it again</source>
-        <translation>%1 non ha un disco da %2 come pianificato; distruggere la macchina e ripetere il deploy</translation>
+        <translation>%1 non ha un disco da %2 come pianificato; distruggi la macchina e ripeti il deploy</translation>
     </message>
     <message>
         <source>the secrets for %1 are not there; deploy again</source>
-        <translation>i segreti per %1 non ci sono; ripetere il deploy</translation>
+        <translation>i segreti per %1 non ci sono; ripeti il deploy</translation>
     </message>
     <message>
         <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it and plan again</source>
-        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla e rifare il piano</translation>
+        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllala e rifai il piano</translation>
     </message>
     <message>
         <source>the operator&apos;s identity from the key store</source>
@@ -7475,7 +7634,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 is not in the castle any more; plan again</source>
-        <translation>%1 non è più nel castello; rifare il piano</translation>
+        <translation>%1 non è più nel castello; rifai il piano</translation>
     </message>
     <message>
         <source>another machine answers in place of %1; nothing was sent to it</source>
@@ -7483,7 +7642,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the address of %1 is not known; plan again</source>
-        <translation>l&apos;indirizzo di %1 non è noto; rifare il piano</translation>
+        <translation>l&apos;indirizzo di %1 non è noto; rifai il piano</translation>
     </message>
     <message>
         <source>the Talos API to answer at %1</source>
@@ -7503,7 +7662,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 does not wait for its config any more; deploy again</source>
-        <translation>%1 non attende più la sua configurazione; ripetere il deploy</translation>
+        <translation>%1 non attende più la sua configurazione; ripeti il deploy</translation>
     </message>
     <message>
         <source>the machine to check the config</source>
@@ -7542,12 +7701,12 @@ Dopo: %2</translation>
         <translation>le macchine non ci sono più, ma ciò che è elencato sopra c&apos;è ancora.</translation>
     </message>
     <message>
-        <source>the run ended well, yet the world is not as the castle says; see the plan above and deploy again</source>
-        <translation>l&apos;esecuzione è terminata bene, ma il mondo non è come dice il castello; vedere il piano qui sopra e ripetere il deploy</translation>
+        <source>the run finished, but the cluster does not match the castle; see the plan above and deploy again</source>
+        <translation>l&apos;esecuzione è terminata, ma il cluster non corrisponde al castello; vedi il piano qui sopra e ripeti il deploy</translation>
     </message>
     <message>
         <source>the run ended well, yet something of the castle is there again; see the plan above and destroy again</source>
-        <translation>l&apos;esecuzione è terminata bene, ma qualcosa del castello è di nuovo presente; vedere il piano qui sopra e ripetere la distruzione</translation>
+        <translation>l&apos;esecuzione è terminata bene, ma qualcosa del castello è di nuovo presente; vedi il piano qui sopra e ripeti la distruzione</translation>
     </message>
     <message>
         <source>the copy of the repository in %1 cannot be used; delete that folder, and see that there is room on the disk</source>
@@ -7559,7 +7718,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 does not let us in; keep a token that may with “castello secret set NAME”, and name it in the castle as the repository&apos;s credentials</source>
-        <translation>%1 non ci lascia entrare; conservare un token autorizzato con “castello secret set NOME” e indicarlo nel castello come credentials del repository</translation>
+        <translation>%1 non ci lascia entrare; conserva un token autorizzato con “castello secret set NOME” e indicalo nel castello come credentials del repository</translation>
     </message>
     <message>
         <source>this computer does not know the server of %1; connect to it once with ssh, compare the fingerprint, and try again</source>
@@ -7567,7 +7726,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>this computer does not trust the certificate of %1; if it is your server&apos;s own, add its authority to those of the system</source>
-        <translation>questo computer non si fida del certificato di %1; se è quello del proprio server, aggiungere la sua autorità a quelle del sistema</translation>
+        <translation>questo computer non si fida del certificato di %1; se è quello del tuo server, aggiungi la sua autorità a quelle del sistema</translation>
     </message>
     <message>
         <source>somebody changed %1 meanwhile; try again</source>
@@ -7579,7 +7738,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 does not take the change; see what protects the branch %2 there</source>
-        <translation>%1 non accetta la modifica; controlla che cosa protegge lì il ramo %2</translation>
+        <translation>%1 non accetta la modifica; controlla che cosa protegge lì il branch %2</translation>
     </message>
     <message>
         <source>%1 cannot be reached; check the address and this computer&apos;s network</source>
@@ -7587,39 +7746,39 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the repository in %1 cannot be used; see what “git status” says there</source>
-        <translation>il repository in %1 non si può usare; vedere che cosa vi dice “git status”</translation>
+        <translation>il repository in %1 non si può usare; vedi che cosa vi dice “git status”</translation>
     </message>
     <message>
         <source>the castle lies in the repository %1, which is no clone of %2; correct gitops.infrastructure.remote, or move the castle&apos;s files</source>
-        <translation>il castello si trova nel repository %1, che non è un clone di %2; correggere gitops.infrastructure.remote, oppure spostare i file del castello</translation>
+        <translation>il castello si trova nel repository %1, che non è un clone di %2; correggi gitops.infrastructure.remote, oppure sposta i file del castello</translation>
     </message>
     <message>
         <source>%1 is not on the branch “%2”, where the castle&apos;s files are to be kept; check that branch out, or correct gitops.infrastructure.branch</source>
-        <translation>%1 non è sul branch “%2”, dove vanno conservati i file del castello; passare a quel branch, oppure correggere gitops.infrastructure.branch</translation>
+        <translation>%1 non è sul branch “%2”, dove vanno conservati i file del castello; passa a quel branch, oppure correggi gitops.infrastructure.branch</translation>
     </message>
     <message>
         <source>Git is told to ignore %1, without which nobody else can reach the castle; take it out of .gitignore, or gitops.infrastructure out of the castle</source>
-        <translation>a Git è stato detto di ignorare %1, senza il quale nessun altro può raggiungere il castello; toglierlo da .gitignore, oppure togliere gitops.infrastructure dal castello</translation>
+        <translation>a Git è stato detto di ignorare %1, senza il quale nessun altro può raggiungere il castello; toglilo da .gitignore, oppure togli gitops.infrastructure dal castello</translation>
     </message>
     <message>
         <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
-        <translation>a Git è stato detto di modificare %1 lungo la strada (.gitattributes, filter=%2), cosa che Castello non sa fare; togliere gitops.infrastructure dal castello e fare da sé il commit dei suoi file</translation>
+        <translation>a Git è stato detto di modificare %1 lungo la strada (.gitattributes, filter=%2), cosa che Castello non sa fare; togli gitops.infrastructure dal castello e fai tu il commit dei suoi file</translation>
     </message>
     <message>
         <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
-        <translation>%1 ha commit che mancano a %2; prenderli lì (git pull) e riprovare</translation>
+        <translation>%1 ha commit che mancano a %2; prendili lì (git pull) e riprova</translation>
     </message>
     <message>
         <source>%1 has files already, and %2 is no clone of it; clone it, and move the castle&apos;s files into the clone</source>
-        <translation>%1 contiene già dei file, e %2 non ne è un clone; clonarlo e spostare i file del castello nel clone</translation>
+        <translation>%1 contiene già dei file, e %2 non ne è un clone; clonalo e sposta i file del castello nel clone</translation>
     </message>
     <message>
         <source>A line break or control character stands in a request or its credentials; enter them again without it.</source>
-        <translation>La richiesta o le sue credenziali contengono un&apos;interruzione di riga o un carattere di controllo; inserirle di nuovo senza.</translation>
+        <translation>La richiesta o le sue credenziali contengono un&apos;interruzione di riga o un carattere di controllo; inseriscile di nuovo senza.</translation>
     </message>
     <message>
         <source>“%1” is no address that can be used; write it as https://HOST or https://HOST:PORT.</source>
-        <translation>“%1” non è un indirizzo utilizzabile; scriverlo come https://HOST o https://HOST:PORT.</translation>
+        <translation>“%1” non è un indirizzo utilizzabile; scrivilo come https://HOST o https://HOST:PORT.</translation>
     </message>
     <message>
         <source>%1 cannot be read.</source>
@@ -7640,13 +7799,13 @@ Dopo: %2</translation>
     <message numerus="yes">
         <source>%1 could not be reached within %n second(s); check the address and that the server runs.</source>
         <translation>
-            <numerusform>%1 non è raggiungibile entro %n secondo; controllare l&apos;indirizzo e che il server sia attivo.</numerusform>
-            <numerusform>%1 non è raggiungibile entro %n secondi; controllare l&apos;indirizzo e che il server sia attivo.</numerusform>
+            <numerusform>%1 non è raggiungibile entro %n secondo; controlla l&apos;indirizzo e che il server sia attivo.</numerusform>
+            <numerusform>%1 non è raggiungibile entro %n secondi; controlla l&apos;indirizzo e che il server sia attivo.</numerusform>
         </translation>
     </message>
     <message>
         <source>%1, port %2, could not be reached; check the address and that the server runs.</source>
-        <translation>%1, porta %2, non è raggiungibile; controllare l&apos;indirizzo e che il server sia acceso.</translation>
+        <translation>%1, porta %2, non è raggiungibile; controlla l&apos;indirizzo e che il server sia acceso.</translation>
     </message>
     <message>
         <source>%1 took the request, but its answer was lost; whether it was done has to be looked up.</source>
@@ -7672,7 +7831,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 did not take the whole of %2; it may lack room, or we the right to put a file there.</source>
-        <translation>%1 non ha accettato %2 per intero; forse manca spazio, o il diritto di mettervi un file.</translation>
+        <translation>%1 non ha accettato %2 per intero; forse manca spazio, o il permesso di mettervi un file.</translation>
     </message>
     <message>
         <source>The look at %1 was cancelled.</source>
@@ -7680,7 +7839,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1, port %2, did not answer in time; check the address, and that no firewall stands between.</source>
-        <translation>%1, porta %2, non ha risposto in tempo; controllare l&apos;indirizzo e che non ci sia un firewall in mezzo.</translation>
+        <translation>%1, porta %2, non ha risposto in tempo; controlla l&apos;indirizzo e che non ci sia un firewall in mezzo.</translation>
     </message>
     <message>
         <source>%1, port %2, does not speak HTTPS; the usual port is %3.</source>
@@ -7692,7 +7851,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 could not be reached; check the address and that the server runs.</source>
-        <translation>%1 non è raggiungibile; controllare l&apos;indirizzo e che il server sia attivo.</translation>
+        <translation>%1 non è raggiungibile; controlla l&apos;indirizzo e che il server sia attivo.</translation>
     </message>
     <message>
         <source>%1 belongs to this cluster, but its certificate (fingerprint %2) was made out for another name or address. The cluster renews it soon after taking a new config; if it stays, check that the address is the right one.</source>
@@ -7700,27 +7859,27 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The certificate of %1 is trusted, but made out for another name; use a name that it carries, or set its fingerprint to %2.</source>
-        <translation>Il certificato di %1 è attendibile, ma emesso per un altro nome; usare un nome che vi compare, o impostarne l&apos;impronta a %2.</translation>
+        <translation>Il certificato di %1 è attendibile, ma emesso per un altro nome; usa un nome che vi compare, o impostane l&apos;impronta a %2.</translation>
     </message>
     <message>
         <source>%1 shows another certificate than the pinned one. If it was renewed and you trust it, set the fingerprint to %2.</source>
-        <translation>%1 mostra un certificato diverso da quello fissato. Se è stato rinnovato ed è attendibile, impostare l&apos;impronta a %2.</translation>
+        <translation>%1 mostra un certificato diverso da quello fissato. Se è stato rinnovato ed è attendibile, imposta l&apos;impronta a %2.</translation>
     </message>
     <message>
         <source>%1 shows a certificate that the pinned authority did not sign, or that is not valid now (fingerprint %2); check that the address belongs to this server. If its authority was made anew and you trust it, pin that one.</source>
-        <translation>%1 mostra un certificato che l&apos;autorità fissata non ha firmato, o che ora non è valido (impronta %2); controllare che l&apos;indirizzo sia di questo server. Se la sua autorità è stata rifatta ed è fidata, fissare quella.</translation>
+        <translation>%1 mostra un certificato che l&apos;autorità fissata non ha firmato, o che ora non è valido (impronta %2); controlla che l&apos;indirizzo sia di questo server. Se la sua autorità è stata rifatta ed è fidata, fissa quella.</translation>
     </message>
     <message>
         <source>%1 shows a certificate that the cluster&apos;s own authority did not sign (fingerprint %2); check that the address belongs to this cluster and that the secrets bundle is its own.</source>
-        <translation>%1 mostra un certificato che l&apos;autorità del cluster non ha firmato (impronta %2); controllare che l&apos;indirizzo appartenga a questo cluster e che il bundle dei segreti sia il suo.</translation>
+        <translation>%1 mostra un certificato che l&apos;autorità del cluster non ha firmato (impronta %2); controlla che l&apos;indirizzo appartenga a questo cluster e che il bundle dei segreti sia il suo.</translation>
     </message>
     <message>
         <source>%1 shows a certificate that this computer does not trust. If it is your server, set its fingerprint to %2 after comparing it with the one that the server itself shows.</source>
-        <translation>%1 mostra un certificato che questo computer non considera attendibile. Se il server è il proprio, impostarne l&apos;impronta a %2 dopo averla confrontata con quella mostrata dal server stesso.</translation>
+        <translation>%1 mostra un certificato che questo computer non considera attendibile. Se il server è il tuo, impostane l&apos;impronta a %2 dopo averla confrontata con quella mostrata dal server stesso.</translation>
     </message>
     <message>
         <source>“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…</source>
-        <translation>“%1” non è un&apos;impronta SHA-256; scriverla come 32 coppie di cifre esadecimali: AA:BB:…</translation>
+        <translation>“%1” non è un&apos;impronta SHA-256; scrivila come 32 coppie di cifre esadecimali: AA:BB:…</translation>
     </message>
     <message>
         <source>The image factory %1 does not say which versions it has; try again later.</source>
@@ -7728,31 +7887,31 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The image factory %1 refuses the schematic; check the system extensions and kernel arguments.</source>
-        <translation>L&apos;Image Factory %1 rifiuta lo schematic; controllare le estensioni di sistema e gli argomenti del kernel.</translation>
+        <translation>L&apos;Image Factory %1 rifiuta lo schematic; controlla le estensioni di sistema e gli argomenti del kernel.</translation>
     </message>
     <message>
         <source>The image factory %1 did not register the schematic; try again later.</source>
-        <translation>L&apos;Image Factory %1 non ha registrato lo schematic; riprovare più tardi.</translation>
+        <translation>L&apos;Image Factory %1 non ha registrato lo schematic; riprova più tardi.</translation>
     </message>
     <message>
         <source>The image factory %1 makes another image of the schematic than was planned; use a factory without a login.</source>
-        <translation>L&apos;Image Factory %1 ricava dallo schematic un&apos;immagine diversa da quella pianificata; usare una factory senza login.</translation>
+        <translation>L&apos;Image Factory %1 ricava dallo schematic un&apos;immagine diversa da quella pianificata; usa una factory senza login.</translation>
     </message>
     <message>
         <source>The image factory %1 knows no such image; check the Talos version.</source>
-        <translation>L&apos;Image Factory %1 non conosce questa immagine; controllare la versione di Talos.</translation>
+        <translation>L&apos;Image Factory %1 non conosce questa immagine; controlla la versione di Talos.</translation>
     </message>
     <message>
         <source>The image factory %1 cannot make the image now; try again later.</source>
-        <translation>L&apos;Image Factory %1 non può creare l&apos;immagine adesso; riprovare più tardi.</translation>
+        <translation>L&apos;Image Factory %1 non può creare l&apos;immagine adesso; riprova più tardi.</translation>
     </message>
     <message>
         <source>The image factory %1 does not hand out the image; try again later.</source>
-        <translation>La image factory %1 non fornisce l&apos;immagine; riprovare più tardi.</translation>
+        <translation>La image factory %1 non fornisce l&apos;immagine; riprova più tardi.</translation>
     </message>
     <message>
         <source>The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again from a control plane.</source>
-        <translation>Il kubeconfig non è utilizzabile: “%1” manca o è errato; scaricarlo di nuovo da un control plane.</translation>
+        <translation>Il kubeconfig non è utilizzabile: “%1” manca o è errato; scaricalo di nuovo da un control plane.</translation>
     </message>
     <message>
         <source>line %1</source>
@@ -7760,18 +7919,18 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 is not ready yet; wait and try again.</source>
-        <translation>L&apos;API Kubernetes su %1 non è ancora pronta; attendere e riprovare.</translation>
+        <translation>L&apos;API Kubernetes su %1 non è ancora pronta; attendi e riprova.</translation>
     </message>
     <message numerus="yes">
         <source>%n pod(s) still run on %1; see what holds them, then try again.</source>
         <translation>
-            <numerusform>%n pod è ancora in esecuzione su %1; verificare che cosa lo trattiene, poi riprovare.</numerusform>
-            <numerusform>%n pod sono ancora in esecuzione su %1; verificare che cosa li trattiene, poi riprovare.</numerusform>
+            <numerusform>%n pod è ancora in esecuzione su %1; verifica che cosa lo trattiene, poi riprova.</numerusform>
+            <numerusform>%n pod sono ancora in esecuzione su %1; verifica che cosa li trattiene, poi riprova.</numerusform>
         </translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 does not allow this; fetch a new kubeconfig.</source>
-        <translation>L&apos;API Kubernetes su %1 non lo consente; scaricare un nuovo kubeconfig.</translation>
+        <translation>L&apos;API Kubernetes su %1 non lo consente; scarica un nuovo kubeconfig.</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 does not have this object.</source>
@@ -7779,7 +7938,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 cannot do this now; wait and try again.</source>
-        <translation>L&apos;API Kubernetes su %1 non può farlo adesso; attendere e riprovare.</translation>
+        <translation>L&apos;API Kubernetes su %1 non può farlo adesso; attendi e riprova.</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 does not accept this request.</source>
@@ -7787,11 +7946,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 is not ready to answer; wait and try again.</source>
-        <translation>L&apos;API Kubernetes su %1 non è pronta a rispondere; attendere e riprovare.</translation>
+        <translation>L&apos;API Kubernetes su %1 non è pronta a rispondere; attendi e riprova.</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 did not say whether it was done; look before repeating it.</source>
-        <translation>L&apos;API Kubernetes su %1 non ha detto se l&apos;operazione è stata eseguita; verificare prima di ripeterla.</translation>
+        <translation>L&apos;API Kubernetes su %1 non ha detto se l&apos;operazione è stata eseguita; verifica prima di ripeterla.</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 failed; its own words follow.</source>
@@ -7799,7 +7958,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The Kubernetes API gave an answer that is no JSON; check that the endpoint is a Kubernetes API.</source>
-        <translation>L&apos;API Kubernetes ha dato una risposta che non è JSON; controllare che l&apos;endpoint sia un&apos;API Kubernetes.</translation>
+        <translation>L&apos;API Kubernetes ha dato una risposta che non è JSON; controlla che l&apos;endpoint sia un&apos;API Kubernetes.</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 knows no objects of the kind %2.</source>
@@ -7807,11 +7966,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 has no id, so its machines could not be told from other castles&apos;. “castello new FILE --from THIS” writes a copy with an id; or rehearse this one with --provider lab</source>
-        <translation>%1 non ha un id, quindi le sue macchine non si distinguerebbero da quelle di altri castelli. “castello new FILE --from THIS” ne scrive una copia con un id; oppure provare questo con --provider lab</translation>
+        <translation>%1 non ha un id, quindi le sue macchine non si distinguerebbero da quelle di altri castelli. “castello new FILE --from THIS” ne scrive una copia con un id; oppure prova questo con --provider lab</translation>
     </message>
     <message>
         <source>%1 is an example; write the address of your repository into the castle</source>
-        <translation>%1 è un esempio; scrivere nel castello l&apos;indirizzo del proprio repository</translation>
+        <translation>%1 è un esempio; scrivi nel castello l&apos;indirizzo del tuo repository</translation>
     </message>
     <message>
         <source>%1 has no entry “%2”; %3</source>
@@ -7819,43 +7978,43 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. If that is your server, too, run: castello secret allow %5 https://%4</source>
-        <translation>“%1” in %2 è conservato per %3, quindi non è stato inviato a %4, indicato dal castello. Se anche quello è un tuo server, eseguire: castello secret allow %5 https://%4</translation>
+        <translation>“%1” in %2 è conservato per %3, quindi non è stato inviato a %4, indicato dal castello. Se anche quello è un tuo server, esegui: castello secret allow %5 https://%4</translation>
     </message>
     <message>
         <source>“%1” was never used; make a plan first, then it is kept for %2</source>
-        <translation>“%1” non è mai stato usato; fare prima un piano, poi sarà conservato per %2</translation>
+        <translation>“%1” non è mai stato usato; fai prima un piano, poi sarà conservato per %2</translation>
     </message>
     <message>
         <source>The data centre restricts tags, and “%1” is not among those that are allowed; as the administrator add it under Datacenter, Options, User Tag Access, or set that to “free”.</source>
-        <translation>Il datacenter limita i tag, e “%1” non è tra quelli ammessi; come amministratore aggiungerlo in Datacenter, Options, User Tag Access, o impostare “free”.</translation>
+        <translation>Il datacenter limita i tag, e “%1” non è tra quelli ammessi; come amministratore aggiungilo in Datacenter, Options, User Tag Access, o imposta “free”.</translation>
     </message>
     <message>
         <source>The token lacks the right %2 on %1. “castello provider check” prints the commands that give what a deploy needs; by hand, give it to the token, and to its user only if that one is there for Castello alone.</source>
-        <translation>Al token manca il diritto %2 su %1. “castello provider check” stampa i comandi che danno ciò che serve a un deploy; a mano, darlo al token, e al suo utente solo se esiste unicamente per Castello.</translation>
+        <translation>Al token manca il permesso %2 su %1. “castello provider check” stampa i comandi che danno ciò che serve a un deploy; a mano, assegnalo al token, e al suo utente solo se esiste unicamente per Castello.</translation>
     </message>
     <message>
         <source>The token may not do this; “castello provider check” says which right is missing, and how to give it.</source>
-        <translation>Il token non può farlo; “castello provider check” dice quale diritto manca e come darlo.</translation>
+        <translation>Il token non può farlo; “castello provider check” dice quale permesso manca e come darlo.</translation>
     </message>
     <message>
         <source>The VM is locked (%1); wait until that has ended, or have an administrator unlock the VM.</source>
-        <translation>La VM è bloccata (%1); attendere la fine del blocco, o farla sbloccare da un amministratore.</translation>
+        <translation>La VM è bloccata (%1); attendi la fine del blocco, o falla sbloccare da un amministratore.</translation>
     </message>
     <message>
         <source>Something else is at work on the VM or the storage; try again when it has ended.</source>
-        <translation>Qualcos&apos;altro sta lavorando sulla VM o sullo storage; riprovare quando avrà finito.</translation>
+        <translation>Qualcos&apos;altro sta lavorando sulla VM o sullo storage; riprova quando avrà finito.</translation>
     </message>
     <message>
         <source>The VM&apos;s configuration was changed meanwhile; look at it and try again.</source>
-        <translation>Nel frattempo la configurazione della VM è stata modificata; controllarla e riprovare.</translation>
+        <translation>Nel frattempo la configurazione della VM è stata modificata; controllala e riprova.</translation>
     </message>
     <message>
         <source>What was to be made exists already; look at whose it is.</source>
-        <translation>Quanto si doveva creare esiste già; verificare a chi appartiene.</translation>
+        <translation>Quanto si doveva creare esiste già; verifica a chi appartiene.</translation>
     </message>
     <message>
         <source>The template&apos;s storage cannot hold linked clones; write “linkedClone: false”, or move the template&apos;s disk to another storage.</source>
-        <translation>L’archivio del template non può contenere cloni collegati; scrivi “linkedClone: false”, o sposta il disco del template su un altro archivio.</translation>
+        <translation>Lo storage del template non può contenere linked clone; scrivi “linkedClone: false”, o sposta il disco del template su un altro storage.</translation>
     </message>
     <message>
         <source>The VM runs already.</source>
@@ -7867,7 +8026,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The Proxmox server knows no host of that name; correct it in the castle.</source>
-        <translation>Il server Proxmox non conosce un host con quel nome; correggerlo nel castello.</translation>
+        <translation>Il server Proxmox non conosce un host con quel nome; correggilo nel castello.</translation>
     </message>
     <message>
         <source>What was asked for does not exist on the Proxmox server.</source>
@@ -7875,15 +8034,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The Proxmox cluster has no quorum and changes nothing now; bring enough of its hosts back.</source>
-        <translation>Il cluster Proxmox non ha quorum e ora non modifica nulla; riportare in funzione abbastanza dei suoi host.</translation>
+        <translation>Il cluster Proxmox non ha quorum e ora non modifica nulla; riporta in funzione abbastanza dei suoi host.</translation>
     </message>
     <message>
         <source>The storage has no space left; make room there and run again.</source>
-        <translation>L’archivio non ha più spazio; fai posto lì e riesegui.</translation>
+        <translation>Lo storage non ha più spazio; fai posto lì e riesegui.</translation>
     </message>
     <message>
         <source>The task was broken off, as happens when the host restarts; what it did has to be looked up. Run again to go on.</source>
-        <translation>L’attività è stata interrotta, come accade quando l’host si riavvia; bisogna guardare che cosa ha fatto. Riesegui per proseguire.</translation>
+        <translation>Il task è stato interrotto, come accade quando l’host si riavvia; bisogna guardare che cosa ha fatto. Riesegui per proseguire.</translation>
     </message>
     <message>
         <source>Proxmox could not do it: %1</source>
@@ -7895,11 +8054,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The token was refused by %1; check that it is complete (USER@REALM!ID=SECRET), exists and has not expired.</source>
-        <translation>Il token è stato rifiutato da %1; controllare che sia completo (USER@REALM!ID=SECRET), che esista e che non sia scaduto.</translation>
+        <translation>Il token è stato rifiutato da %1; controlla che sia completo (USER@REALM!ID=SECRET), che esista e che non sia scaduto.</translation>
     </message>
     <message>
         <source>%1 cannot reach the host that this is about; check that the host is up.</source>
-        <translation>%1 non riesce a raggiungere l&apos;host interessato; controllare che l&apos;host sia attivo.</translation>
+        <translation>%1 non riesce a raggiungere l&apos;host interessato; controlla che l&apos;host sia attivo.</translation>
     </message>
     <message>
         <source>%1 passed the request on and got no answer; whether it was done has to be looked up.</source>
@@ -7911,27 +8070,27 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 refused the login; check user name, realm (root@pam, name@pve) and password, and the code if one was asked for.</source>
-        <translation>%1 ha rifiutato l&apos;accesso; controllare nome utente, realm (root@pam, nome@pve) e password, e il codice se è stato chiesto.</translation>
+        <translation>%1 ha rifiutato l&apos;accesso; controlla nome utente, realm (root@pam, nome@pve) e password, e il codice se è stato chiesto.</translation>
     </message>
     <message>
         <source>%1 did not answer the login; try again.</source>
-        <translation>%1 non ha risposto all&apos;accesso; riprovare.</translation>
+        <translation>%1 non ha risposto all&apos;accesso; riprova.</translation>
     </message>
     <message>
         <source>The second factor of %1 works in a browser only; make an API token and use that.</source>
-        <translation>Il secondo fattore di %1 funziona solo in un browser; creare un token API e usare quello.</translation>
+        <translation>Il secondo fattore di %1 funziona solo in un browser; crea un token API e usa quello.</translation>
     </message>
     <message>
         <source>%1 wants the second factor of %2, and nobody is there to ask; use an API token, or start it yourself.</source>
-        <translation>%1 vuole il secondo fattore di %2 e non c&apos;è nessuno a cui chiederlo; usare un token API, o avviarlo di persona.</translation>
+        <translation>%1 vuole il secondo fattore di %2 e non c&apos;è nessuno a cui chiederlo; usa un token API, o avvialo di persona.</translation>
     </message>
     <message>
         <source>The Proxmox credentials are not complete; enter a token as USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as USER@REALM:PASSWORD.</source>
-        <translation>Le credenziali di Proxmox non sono complete; inserire un token come UTENTE@REALM!ID=SEGRETO, per esempio castello@pve!app=…, o una persona come UTENTE@REALM:PASSWORD.</translation>
+        <translation>Le credenziali di Proxmox non sono complete; inserisci un token come UTENTE@REALM!ID=SEGRETO, per esempio castello@pve!app=…, o una persona come UTENTE@REALM:PASSWORD.</translation>
     </message>
     <message>
         <source>%1 does not answer as a Proxmox server does; check the address and the port.</source>
-        <translation>%1 non risponde come un server Proxmox; controllare l&apos;indirizzo e la porta.</translation>
+        <translation>%1 non risponde come un server Proxmox; controlla l&apos;indirizzo e la porta.</translation>
     </message>
     <message>
         <source>The login to %1 was cancelled.</source>
@@ -7939,15 +8098,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The login to %1 took too long; try again.</source>
-        <translation>L&apos;accesso a %1 ha richiesto troppo tempo; riprovare.</translation>
+        <translation>L&apos;accesso a %1 ha richiesto troppo tempo; riprova.</translation>
     </message>
     <message>
         <source>The server has been out of reach for minutes, so that nobody knows how the task %1 %2 ended. Once it answers again, run this again: it looks first.</source>
-        <translation>Il server è irraggiungibile da minuti, quindi nessuno sa come sia finita l&apos;operazione %1 %2. Quando risponde di nuovo, ripetere: prima viene controllato lo stato.</translation>
+        <translation>Il server è irraggiungibile da minuti, quindi nessuno sa come sia finita l&apos;operazione %1 %2. Quando risponde di nuovo, ripeti: prima viene controllato lo stato.</translation>
     </message>
     <message>
         <source>The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.</source>
-        <translation>Il task %1 %2 non è ancora terminato e prosegue. Controllarlo sul server Proxmox.</translation>
+        <translation>Il task %1 %2 non è ancora terminato e prosegue. Controllalo sul server Proxmox.</translation>
     </message>
     <message>
         <source>VM %1 on %2</source>
@@ -7955,7 +8114,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 does not take the login of %2 any more; start it again to log in anew.</source>
-        <translation>%1 non accetta più l&apos;accesso di %2; avviarlo di nuovo per accedere da capo.</translation>
+        <translation>%1 non accetta più l&apos;accesso di %2; avvialo di nuovo per accedere da capo.</translation>
     </message>
     <message>
         <source>creates VM %1</source>
@@ -8027,7 +8186,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the image is still being copied to %1; deploy again when it is there</source>
-        <translation>l’immagine si sta ancora copiando su %1; ripetere il deploy quando è arrivata</translation>
+        <translation>l’immagine si sta ancora copiando su %1; ripeti il deploy quando è arrivata</translation>
     </message>
     <message>
         <source>the image to be copied to %1</source>
@@ -8047,7 +8206,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>half of the image lies on %1, left by a copy that was broken off; remove %2 there and deploy again</source>
-        <translation>su %1 c’è mezza immagine, lasciata da una copia interrotta; eliminare lì %2 e ripetere il deploy</translation>
+        <translation>su %1 c’è mezza immagine, lasciata da una copia interrotta; elimina lì %2 e ripeti il deploy</translation>
     </message>
     <message>
         <source>another way: %1 cannot reach the Image Factory</source>
@@ -8067,11 +8226,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the download ended well and the image is not on %1; look at the task in Proxmox</source>
-        <translation>il download è terminato bene ma l&apos;immagine non è su %1; controllare il task in Proxmox</translation>
+        <translation>il download è terminato bene ma l&apos;immagine non è su %1; controlla il task in Proxmox</translation>
     </message>
     <message>
         <source>If another cluster uses the same storage, or the host was set up anew, disks with this VMID may be somebody else&apos;s. Remove them by hand only if no cluster on that storage has a VM with this VMID and nobody needs what is on them.</source>
-        <translation>Se un altro cluster usa lo stesso storage, o l&apos;host è stato reinstallato, i dischi con questo VMID possono essere di qualcun altro. Rimuoverli a mano solo se nessun cluster su quello storage ha una VM con questo VMID e a nessuno serve ciò che contengono.</translation>
+        <translation>Se un altro cluster usa lo stesso storage, o l&apos;host è stato reinstallato, i dischi con questo VMID possono essere di qualcun altro. Rimuovili a mano solo se nessun cluster su quello storage ha una VM con questo VMID e a nessuno serve ciò che contengono.</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -8111,7 +8270,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>thin storage takes them until it is full; make room, or smaller disks</source>
-        <translation>uno storage thin li accetta finché non è pieno; liberare spazio, o ridurre i dischi</translation>
+        <translation>uno storage thin li accetta finché non è pieno; libera spazio, o riduci i dischi</translation>
     </message>
     <message>
         <source>the storage %1 does not take “%2”</source>
@@ -8119,7 +8278,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>allow it with “pvesm set %1 --content %2”</source>
-        <translation>consentirlo con “pvesm set %1 --content %2”</translation>
+        <translation>consentilo con “pvesm set %1 --content %2”</translation>
     </message>
     <message numerus="yes">
         <source>the host %1 has %n core(s), fewer than %2 shall have</source>
@@ -8150,11 +8309,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 keeps the rights that it has. What it lacks itself, its token lacks, too; a token of a user made for Castello, like castello@pve!app, has all that it is given</source>
-        <translation>%1 conserva i diritti che ha. Ciò che manca a lui manca anche al suo token; un token di un utente creato per Castello, come castello@pve!app, ha tutto ciò che gli si dà</translation>
+        <translation>%1 conserva i permessi che ha. Ciò che manca a lui manca anche al suo token; un token di un utente creato per Castello, come castello@pve!app, ha tutto ciò che gli si dà</translation>
     </message>
     <message>
         <source>rights of its own there would replace those that %1 has from above; use a token of a user made for Castello, like castello@pve!app</source>
-        <translation>diritti propri su quel percorso sostituirebbero quelli che %1 eredita dall’alto; usare un token di un utente creato per Castello, come castello@pve!app</translation>
+        <translation>permessi propri su quel percorso sostituirebbero quelli che %1 eredita dall’alto; usa un token di un utente creato per Castello, come castello@pve!app</translation>
     </message>
     <message numerus="yes">
         <source>the clock of %1 is %n second(s) ahead of this computer&apos;s</source>
@@ -8180,7 +8339,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>make it with “pveum pool add %1”</source>
-        <translation>crearlo con “pveum pool add %1”</translation>
+        <translation>crealo con “pveum pool add %1”</translation>
     </message>
     <message>
         <source>%1 has no host %2</source>
@@ -8192,7 +8351,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>switch it on, or place its machines elsewhere</source>
-        <translation>accenderlo, o collocare altrove le sue macchine</translation>
+        <translation>accendilo, o colloca altrove le sue macchine</translation>
     </message>
     <message>
         <source>the host %1 could not be asked: %2</source>
@@ -8236,7 +8395,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>update it to 8.4 or later, or write image: auto, so that Talos installs itself from its ISO</source>
-        <translation>aggiornarlo alla 8.4 o successiva, oppure scrivere image: auto, così Talos si installa dalla sua ISO</translation>
+        <translation>aggiornalo alla 8.4 o successiva, oppure scrivi image: auto, così Talos si installa dalla sua ISO</translation>
     </message>
     <message>
         <source>as the administrator run on a host: %1</source>
@@ -8244,7 +8403,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 has no right to let %2 fetch images: this computer fetches them and sends them there</source>
-        <translation>%1 non ha il diritto di far scaricare immagini a %2: le scarica questo computer e le invia</translation>
+        <translation>%1 non ha il permesso di far scaricare immagini a %2: le scarica questo computer e le invia</translation>
     </message>
     <message>
         <source>%1 lacks %3 on %4 of %2</source>
@@ -8252,7 +8411,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 has no rights at all at %2</source>
-        <translation>%1 non ha alcun diritto su %2</translation>
+        <translation>%1 non ha alcun permesso su %2</translation>
     </message>
     <message>
         <source>a token with privilege separation has only what is given to it and to its user; as the administrator run on a host: %1</source>
@@ -8276,11 +8435,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>make one from a Talos disk image (nocloud) with a cloud-init drive, correct the name, or take the line away, so that Castello fetches an image</source>
-        <translation>crearne uno da un’immagine disco di Talos (nocloud) con un’unità cloud-init, correggere il nome, o togliere la riga, così Castello scarica un’immagine</translation>
+        <translation>creane uno da un’immagine disco di Talos (nocloud) con un’unità cloud-init, correggi il nome, o togli la riga, così Castello scarica un’immagine</translation>
     </message>
     <message>
         <source>to show a template to the token, as the administrator run: %1</source>
-        <translation>per mostrare un template al token, eseguire come amministratore: %1</translation>
+        <translation>per mostrare un template al token, esegui come amministratore: %1</translation>
     </message>
     <message>
         <source>%1 has no template %2 that the token may see</source>
@@ -8288,11 +8447,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the storage %1 of the template %2 cannot hold linked clones (%3)</source>
-        <translation>l’archivio %1 del template %2 non può contenere cloni collegati (%3)</translation>
+        <translation>lo storage %1 del template %2 non può contenere linked clone (%3)</translation>
     </message>
     <message>
         <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
-        <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su un archivio che può</translation>
+        <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su uno storage che può</translation>
     </message>
     <message>
         <source>the template %1 on %2 has no disk</source>
@@ -8346,7 +8505,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>There is a VM %1 on %2, %3. Unless its task still runs it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there.</source>
-        <translation>Su %2 c’è una VM %1, %3. Se la sua attività non è ancora in corso è un residuo: fai eseguire lì da un amministratore qm unlock %1 e qm destroy %1.</translation>
+        <translation>Su %2 c’è una VM %1, %3. Se il suo task non è ancora in corso è un residuo: fai eseguire lì da un amministratore qm unlock %1 e qm destroy %1.</translation>
     </message>
     <message>
         <source>which the token may not see</source>
@@ -8366,7 +8525,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 of the castle %2, made by Castello. The next line says whose it is: leave it as it is.</source>
-        <translation>%1 del castello %2, creata da Castello. La riga seguente dice a chi appartiene: lasciarla com&apos;è.</translation>
+        <translation>%1 del castello %2, creata da Castello. La riga seguente dice a chi appartiene: lasciala com&apos;è.</translation>
     </message>
     <message>
         <source>VM %1 to appear; the answer to the create call was lost</source>
@@ -8374,7 +8533,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the image %1 is not on %2 any more; deploy again</source>
-        <translation>l&apos;immagine %1 non è più su %2; ripetere il deploy</translation>
+        <translation>l&apos;immagine %1 non è più su %2; ripeti il deploy</translation>
     </message>
     <message>
         <source>there is not exactly one template %1 on %2; plan again</source>
@@ -8394,7 +8553,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the VMID %1 has a VM that the token may not see; deploy again, and %2 gets another one</source>
-        <translation>il VMID %1 è di una VM che il token non può vedere; ripetere il deploy, e %2 ne riceverà un altro</translation>
+        <translation>il VMID %1 è di una VM che il token non può vedere; ripeti il deploy, e %2 ne riceverà un altro</translation>
     </message>
     <message>
         <source>Proxmox to say whether VMID %1 is free</source>
@@ -8402,7 +8561,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>VM %1 was created and is not there; look at its task in Proxmox and deploy again</source>
-        <translation>la VM %1 è stata creata ma non c&apos;è; controllarne il task in Proxmox e ripetere il deploy</translation>
+        <translation>la VM %1 è stata creata ma non c&apos;è; controllane il task in Proxmox e ripeti il deploy</translation>
     </message>
     <message>
         <source>is VM %1 on %2</source>
@@ -8410,27 +8569,27 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Proxmox&apos;s HA manager has given VM %1 up after an error and switches it neither on nor off. Have an administrator see why (Datacenter, HA) and run “ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this again</source>
-        <translation>L’HA manager di Proxmox ha abbandonato la VM %1 dopo un errore e non la accende né la spegne. Far controllare il motivo a un amministratore (Datacenter, HA) e fargli eseguire “ha-manager set vm:%1 --state disabled” su un host Proxmox; poi eseguire di nuovo questo comando</translation>
+        <translation>L’HA manager di Proxmox ha abbandonato la VM %1 dopo un errore e non la accende né la spegne. Fai controllare il motivo a un amministratore (Datacenter, HA) e fagli eseguire “ha-manager set vm:%1 --state disabled” su un host Proxmox; poi esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>Proxmox&apos;s HA manager leaves VM %1 as it is, whatever it is asked for. See under Datacenter, HA that it is active and armed, then run this again</source>
-        <translation>L’HA manager di Proxmox lascia la VM %1 com’è, qualunque cosa gli si chieda. Controllare in Datacenter, HA che sia attivo e armato, poi eseguire di nuovo questo comando</translation>
+        <translation>L’HA manager di Proxmox lascia la VM %1 com’è, qualunque cosa gli si chieda. Controlla in Datacenter, HA che sia attivo e armato, poi esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it in Proxmox and plan again</source>
-        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllarla in Proxmox e rifare il piano</translation>
+        <translation>la VM %1 non è più %2, o non è certo che sia nostra: non le è stato fatto nulla. Controllala in Proxmox e rifai il piano</translation>
     </message>
     <message>
         <source>VM %1 of %2 is gone; plan again</source>
-        <translation>la VM %1 di %2 non c&apos;è più; rifare il piano</translation>
+        <translation>la VM %1 di %2 non c&apos;è più; rifai il piano</translation>
     </message>
     <message>
         <source>what became of VM %1; an answer was lost</source>
         <translation>che cosa ne è della VM %1; una risposta è andata persa</translation>
     </message>
     <message>
-        <source>is as the castle says</source>
-        <translation>è come dice il castello</translation>
+        <source>is up to date</source>
+        <translation>è aggiornata</translation>
     </message>
     <message numerus="yes">
         <source>has %n core(s) and %1</source>
@@ -8472,8 +8631,8 @@ Dopo: %2</translation>
         <translation>è spenta</translation>
     </message>
     <message>
-        <source>is gone</source>
-        <translation>non c&apos;è più</translation>
+        <source>is destroyed</source>
+        <translation>è distrutta</translation>
     </message>
     <message>
         <source>is gone; disks with its VMID are still there: %1. %2</source>
@@ -8481,11 +8640,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>VM %1 is still on its way to another host; run again when it has arrived. If Proxmox shows no such task, the migration was broken off: have an administrator run qm unlock %1 on %2.</source>
-        <translation>La VM %1 sta ancora migrando su un altro host; eseguire di nuovo quando è arrivata. Se Proxmox non mostra un task simile, la migrazione è stata interrotta: far eseguire a un amministratore qm unlock %1 su %2.</translation>
+        <translation>La VM %1 sta ancora migrando su un altro host; esegui di nuovo quando è arrivata. Se Proxmox non mostra un task simile, la migrazione è stata interrotta: fai eseguire a un amministratore qm unlock %1 su %2.</translation>
     </message>
     <message>
         <source>%1 does not answer the other hosts of its Proxmox cluster, so that nothing can be done to VM %2 there, which may run on. See that the host is up and reaches the others, then run again.</source>
-        <translation>%1 non risponde agli altri host del suo cluster Proxmox, quindi lì non si può fare nulla alla VM %2, che può essere ancora in funzione. Controllare che l’host sia acceso e raggiunga gli altri, poi eseguire di nuovo.</translation>
+        <translation>%1 non risponde agli altri host del suo cluster Proxmox, quindi lì non si può fare nulla alla VM %2, che può essere ancora in funzione. Controlla che l’host sia acceso e raggiunga gli altri, poi esegui di nuovo.</translation>
     </message>
     <message>
         <source>VM %1 is on its way to another host</source>
@@ -8497,62 +8656,62 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the folder %1 cannot be made; make its parent writable</source>
-        <translation>impossibile creare la cartella %1; rendere scrivibile la cartella superiore</translation>
+        <translation>impossibile creare la cartella %1; rendi scrivibile la cartella superiore</translation>
     </message>
     <message>
         <source>nothing can be written in %1; make room there, or make the folder writable, and run again</source>
-        <translation>impossibile scrivere in %1; liberare spazio o rendere scrivibile la cartella, poi eseguire di nuovo</translation>
+        <translation>impossibile scrivere in %1; libera spazio o rendi scrivibile la cartella, poi esegui di nuovo</translation>
     </message>
     <message>
         <source>another run of this castle is in progress since %1 (process %2); wait for it, or end it</source>
-        <translation>un&apos;altra esecuzione di questo castello è in corso dal %1 (processo %2); attenderne la fine o terminarla</translation>
+        <translation>un&apos;altra esecuzione di questo castello è in corso dal %1 (processo %2); attendine la fine o terminala</translation>
     </message>
     <message>
         <source>there is nobody to encrypt to; name at least one age recipient</source>
-        <translation>non c&apos;è nessuno per cui cifrare; indicare almeno un destinatario age</translation>
+        <translation>non c&apos;è nessuno per cui cifrare; indica almeno un destinatario age</translation>
     </message>
     <message numerus="yes">
         <source>none of the %n age identities opens the file; ask one of its recipients to add you</source>
         <translation>
-            <numerusform>la sola identità age disponibile (%n) non apre il file; chiedere a uno dei destinatari di essere aggiunti</numerusform>
-            <numerusform>nessuna delle %n identità age apre il file; chiedere a uno dei destinatari di essere aggiunti</numerusform>
+            <numerusform>la sola identità age disponibile (%n) non apre il file; chiedi a uno dei destinatari di aggiungerti</numerusform>
+            <numerusform>nessuna delle %n identità age apre il file; chiedi a uno dei destinatari di aggiungerti</numerusform>
         </translation>
     </message>
     <message>
         <source>the passphrase is empty; give one</source>
-        <translation>la passphrase è vuota; inserirne una</translation>
+        <translation>la passphrase è vuota; inseriscine una</translation>
     </message>
     <message>
         <source>the passphrase does not open the file; check it and try again</source>
-        <translation>la passphrase non apre il file; controllarla e riprovare</translation>
+        <translation>la passphrase non apre il file; controllala e riprova</translation>
     </message>
     <message>
         <source>this is a private age identity; give the public recipient, which begins with age1</source>
-        <translation>questa è un&apos;identità age privata; indicare il destinatario pubblico, che inizia con age1</translation>
+        <translation>questa è un&apos;identità age privata; indica il destinatario pubblico, che inizia con age1</translation>
     </message>
     <message>
         <source>hardware recipients (%1…) are not supported; use an X25519 recipient (age1…)</source>
-        <translation>i destinatari hardware (%1…) non sono supportati; usare un destinatario X25519 (age1…)</translation>
+        <translation>i destinatari hardware (%1…) non sono supportati; usa un destinatario X25519 (age1…)</translation>
     </message>
     <message>
         <source>recipients of the age plugin %1 are not supported; use an X25519 recipient (age1…)</source>
-        <translation>i destinatari del plugin age %1 non sono supportati; usare un destinatario X25519 (age1…)</translation>
+        <translation>i destinatari del plugin age %1 non sono supportati; usa un destinatario X25519 (age1…)</translation>
     </message>
     <message>
         <source>“%1” is not an age recipient; copy the whole line that begins with age1</source>
-        <translation>“%1” non è un destinatario age; copiare l&apos;intera riga che inizia con age1</translation>
+        <translation>“%1” non è un destinatario age; copia l&apos;intera riga che inizia con age1</translation>
     </message>
     <message>
         <source>identities of age plugins are not supported; use an X25519 identity</source>
-        <translation>le identità dei plugin age non sono supportate; usare un&apos;identità X25519</translation>
+        <translation>le identità dei plugin age non sono supportate; usa un&apos;identità X25519</translation>
     </message>
     <message>
         <source>this is a public age recipient; give the identity, which begins with AGE-SECRET-KEY-1</source>
-        <translation>questo è un destinatario age pubblico; indicare l&apos;identità, che inizia con AGE-SECRET-KEY-1</translation>
+        <translation>questo è un destinatario age pubblico; indica l&apos;identità, che inizia con AGE-SECRET-KEY-1</translation>
     </message>
     <message>
         <source>this is not an age identity; copy the whole line that begins with AGE-SECRET-KEY-1</source>
-        <translation>questa non è un&apos;identità age; copiare l&apos;intera riga che inizia con AGE-SECRET-KEY-1</translation>
+        <translation>questa non è un&apos;identità age; copia l&apos;intera riga che inizia con AGE-SECRET-KEY-1</translation>
     </message>
     <message>
         <source>line %1 of the age keys</source>
@@ -8560,27 +8719,27 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>there is no age identity in the text; give a line that begins with AGE-SECRET-KEY-1</source>
-        <translation>il testo non contiene identità age; indicare una riga che inizia con AGE-SECRET-KEY-1</translation>
+        <translation>il testo non contiene identità age; indica una riga che inizia con AGE-SECRET-KEY-1</translation>
     </message>
     <message>
         <source>the file %1 cannot be read; check who owns it and its permissions</source>
-        <translation>il file %1 non si può leggere; controllarne proprietario e permessi</translation>
+        <translation>il file %1 non si può leggere; controllane proprietario e permessi</translation>
     </message>
     <message>
         <source>the file %1 cannot be written; check who owns its folder and the permissions</source>
-        <translation>il file %1 non si può scrivere; controllare proprietario e permessi della sua cartella</translation>
+        <translation>il file %1 non si può scrivere; controlla proprietario e permessi della sua cartella</translation>
     </message>
     <message>
         <source>the file %1 could not be written whole and was left as it was; make room on the disk</source>
-        <translation>il file %1 non si è potuto scrivere per intero ed è rimasto com&apos;era; liberare spazio sul disco</translation>
+        <translation>il file %1 non si è potuto scrivere per intero ed è rimasto com&apos;era; libera spazio sul disco</translation>
     </message>
     <message>
         <source>the folder %1 cannot be made; check the permissions of the one above</source>
-        <translation>impossibile creare la cartella %1; controllare i permessi di quella superiore</translation>
+        <translation>impossibile creare la cartella %1; controlla i permessi di quella superiore</translation>
     </message>
     <message>
         <source>secrets of the environment cannot be changed from here; set %1 where Castello is started</source>
-        <translation>i segreti dell&apos;ambiente non si possono modificare da qui; impostare %1 dove viene avviato Castello</translation>
+        <translation>i segreti dell&apos;ambiente non si possono modificare da qui; imposta %1 dove viene avviato Castello</translation>
     </message>
     <message>
         <source>the environment</source>
@@ -8588,17 +8747,13 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the system keychain refused; unlock it and allow Castello to use it</source>
-        <translation>il portachiavi di sistema ha rifiutato; sbloccarlo e consentire a Castello di usarlo</translation>
-    </message>
-    <message>
-        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys file:PATH</source>
-        <translation>il portachiavi di sistema non è utilizzabile; accedere a un desktop con un portachiavi attivo (gnome-keyring, KWallet), o tenere i segreti in un file con passphrase: --keys file:PATH</translation>
+        <translation>il portachiavi di sistema ha rifiutato; sbloccalo e consenti a Castello di usarlo</translation>
     </message>
     <message numerus="yes">
         <source>the system keychain did not answer within %n minute(s); unlock it and try again</source>
         <translation>
-            <numerusform>il portachiavi di sistema non ha risposto entro %n minuto; sbloccarlo e riprovare</numerusform>
-            <numerusform>il portachiavi di sistema non ha risposto entro %n minuti; sbloccarlo e riprovare</numerusform>
+            <numerusform>il portachiavi di sistema non ha risposto entro %n minuto; sbloccalo e riprova</numerusform>
+            <numerusform>il portachiavi di sistema non ha risposto entro %n minuti; sbloccalo e riprova</numerusform>
         </translation>
     </message>
     <message>
@@ -8607,7 +8762,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 does not hold Castello&apos;s secrets; move it away to begin a new one</source>
-        <translation>%1 non contiene i segreti di Castello; spostarlo altrove per iniziarne uno nuovo</translation>
+        <translation>%1 non contiene i segreti di Castello; spostalo altrove per iniziarne uno nuovo</translation>
     </message>
     <message>
         <source>the passphrase file %1</source>
@@ -8615,7 +8770,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the Talos secrets bundle cannot be used: %1: %2; restore the file from Git or a backup</source>
-        <translation>il bundle dei segreti Talos non è utilizzabile: %1: %2; ripristinare il file da Git o da un backup</translation>
+        <translation>il bundle dei segreti Talos non è utilizzabile: %1: %2; ripristina il file da Git o da un backup</translation>
     </message>
     <message>
         <source>the text is missing</source>
@@ -8647,31 +8802,31 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>there is no Talos secrets bundle at %1; deploy makes one, or take it from Git</source>
-        <translation>nessun bundle dei segreti Talos in %1; il deploy ne crea uno, oppure prenderlo da Git</translation>
+        <translation>nessun bundle dei segreti Talos in %1; il deploy ne crea uno, oppure prendilo da Git</translation>
     </message>
     <message>
         <source>the secrets would be encrypted to operators of whom none is you; add your age recipient to secrets.operators of the castle</source>
-        <translation>i segreti verrebbero cifrati per operatori tra i quali manca chi esegue questo comando; aggiungere il proprio destinatario age a secrets.operators del castello</translation>
+        <translation>i segreti verrebbero cifrati per operatori tra cui non ci sei tu; aggiungi il tuo destinatario age a secrets.operators del castello</translation>
     </message>
     <message>
         <source>the file has no age recipient; add one with sops updatekeys</source>
-        <translation>il file non ha destinatari age; aggiungerne uno con sops updatekeys</translation>
+        <translation>il file non ha destinatari age; aggiungine uno con sops updatekeys</translation>
     </message>
     <message>
         <source>none of your age identities opens the file; give the identity of one of its recipients: %1</source>
-        <translation>nessuna delle identità age disponibili apre il file; indicare l&apos;identità di uno dei suoi destinatari: %1</translation>
+        <translation>nessuna delle identità age disponibili apre il file; indica l&apos;identità di uno dei suoi destinatari: %1</translation>
     </message>
     <message>
         <source>the file was changed after it was encrypted: its MAC does not fit; take it from Git again, or edit it with sops</source>
-        <translation>il file è stato modificato dopo essere stato cifrato: il MAC non corrisponde; riprenderlo da Git, o modificarlo con sops</translation>
+        <translation>il file è stato modificato dopo essere stato cifrato: il MAC non corrisponde; riprendilo da Git, o modificalo con sops</translation>
     </message>
     <message>
         <source>only a mapping without a key “sops” can be encrypted; rename that key</source>
-        <translation>si può cifrare solo una mappa senza una chiave “sops”; rinominare quella chiave</translation>
+        <translation>si può cifrare solo una mappa senza una chiave “sops”; rinomina quella chiave</translation>
     </message>
     <message>
         <source>the file has keys that are not age keys, which would be lost; edit it with sops</source>
-        <translation>il file ha chiavi che non sono chiavi age e che andrebbero perse; modificarlo con sops</translation>
+        <translation>il file ha chiavi che non sono chiavi age e che andrebbero perse; modificalo con sops</translation>
     </message>
     <message>
         <source>line %1 of the SOPS file is not YAML, or begins a second document</source>
@@ -8687,15 +8842,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the SOPS file has more than one rule about what is encrypted; keep one</source>
-        <translation>il file SOPS ha più di una regola su che cosa viene cifrato; tenerne una</translation>
+        <translation>il file SOPS ha più di una regola su che cosa viene cifrato; tienine una</translation>
     </message>
     <message>
         <source>the SOPS file&apos;s key is shared among key groups (key_groups), which is not supported; use one group</source>
-        <translation>la chiave del file SOPS è divisa tra gruppi di chiavi (key_groups), cosa non supportata; usare un solo gruppo</translation>
+        <translation>la chiave del file SOPS è divisa tra gruppi di chiavi (key_groups), cosa non supportata; usa un solo gruppo</translation>
     </message>
     <message>
         <source>the SOPS file selects by comments (%1), which is not supported; use encrypted_regex</source>
-        <translation>il file SOPS seleziona in base ai commenti (%1), cosa non supportata; usare encrypted_regex</translation>
+        <translation>il file SOPS seleziona in base ai commenti (%1), cosa non supportata; usa encrypted_regex</translation>
     </message>
     <message>
         <source>the file is not encrypted with SOPS: it has no mapping “sops”</source>
@@ -8703,15 +8858,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>a whole number has more than 64 bits; write it as a text in quotes</source>
-        <translation>un numero intero ha più di 64 bit; scriverlo come testo tra virgolette</translation>
+        <translation>un numero intero ha più di 64 bit; scrivilo come testo tra virgolette</translation>
     </message>
     <message>
         <source>a number is infinite or none at all; write it as a text in quotes</source>
-        <translation>un numero è infinito o non è un numero; scriverlo come testo tra virgolette</translation>
+        <translation>un numero è infinito o non è un numero; scrivilo come testo tra virgolette</translation>
     </message>
     <message>
         <source>a value is not text; decrypt the file with sops itself</source>
-        <translation>un valore non è testo; decifrare il file con sops stesso</translation>
+        <translation>un valore non è testo; decifra il file con sops stesso</translation>
     </message>
     <message>
         <source>it is not a value that SOPS encrypted</source>
@@ -8719,7 +8874,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 sent an etcd snapshot that is not whole; try again.</source>
-        <translation>%1 ha inviato uno snapshot di etcd incompleto; riprovare.</translation>
+        <translation>%1 ha inviato uno snapshot di etcd incompleto; riprova.</translation>
     </message>
     <message>
         <source>%1 has no etcd data.</source>
@@ -8731,19 +8886,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 gave an answer that Castello cannot read; check that Talos runs there.</source>
-        <translation>%1 ha dato una risposta che Castello non può leggere; controllare che lì sia in esecuzione Talos.</translation>
+        <translation>%1 ha dato una risposta che Castello non può leggere; controlla che lì sia in esecuzione Talos.</translation>
     </message>
     <message>
         <source>%1 does not answer now; try again.</source>
-        <translation>%1 non risponde adesso; riprovare.</translation>
+        <translation>%1 non risponde adesso; riprova.</translation>
     </message>
     <message>
         <source>%1 broke off before it said whether it was done; look at the machine before repeating it.</source>
-        <translation>%1 ha interrotto prima di dire se l&apos;operazione è stata eseguita; controllare la macchina prima di ripeterla.</translation>
+        <translation>%1 ha interrotto prima di dire se l&apos;operazione è stata eseguita; controlla la macchina prima di ripeterla.</translation>
     </message>
     <message>
         <source>%1 does not accept this; correct what it names.</source>
-        <translation>%1 non lo accetta; correggere quanto indica.</translation>
+        <translation>%1 non lo accetta; correggi quanto indica.</translation>
     </message>
     <message>
         <source>%1 does not have this.</source>
@@ -8755,7 +8910,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 cannot do this in its present state; wait and try again.</source>
-        <translation>%1 non può farlo nel suo stato attuale; attendere e riprovare.</translation>
+        <translation>%1 non può farlo nel suo stato attuale; attendi e riprova.</translation>
     </message>
     <message>
         <source>%1 does not allow this; the client certificate needs the role os:admin, and in maintenance mode only reading and applying a config are allowed.</source>
@@ -8763,11 +8918,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 is not ready to answer; try again.</source>
-        <translation>%1 non è pronto a rispondere; riprovare.</translation>
+        <translation>%1 non è pronto a rispondere; riprova.</translation>
     </message>
     <message>
         <source>%1 took too long; try again.</source>
-        <translation>%1 ha impiegato troppo tempo; riprovare.</translation>
+        <translation>%1 ha impiegato troppo tempo; riprova.</translation>
     </message>
     <message>
         <source>The Talos version on %1 does not know this call.</source>
@@ -8779,7 +8934,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Talos gave an empty answer; try again.</source>
-        <translation>Talos ha dato una risposta vuota; riprovare.</translation>
+        <translation>Talos ha dato una risposta vuota; riprova.</translation>
     </message>
     <message>
         <source>Talos says something about “%1” that Castello cannot read; its version may be too new.</source>
@@ -8790,16 +8945,16 @@ Dopo: %2</translation>
         <translation>Host</translation>
     </message>
     <message>
-        <source>%1 that machines live on.</source>
-        <translation>%1 su cui stanno le macchine.</translation>
+        <source>%1 that machines run on.</source>
+        <translation>%1 su cui girano le macchine.</translation>
     </message>
     <message>
         <source>Control planes</source>
         <translation>Control plane</translation>
     </message>
     <message>
-        <source>Three machines that run Kubernetes itself; the cluster bears the loss of one.</source>
-        <translation>Tre macchine che eseguono Kubernetes stesso; il cluster sopporta la perdita di una.</translation>
+        <source>Three machines that run Kubernetes itself; the cluster survives losing one.</source>
+        <translation>Tre macchine che eseguono Kubernetes stesso; il cluster tollera la perdita di una.</translation>
     </message>
     <message>
         <source>Workers</source>
@@ -8822,8 +8977,8 @@ Dopo: %2</translation>
         <translation>Longhorn</translation>
     </message>
     <message>
-        <source>Storage that keeps copies of every volume on several machines.</source>
-        <translation>Storage che tiene copie di ogni volume su più macchine.</translation>
+        <source>Storage that replicates every volume across several machines.</source>
+        <translation>Storage che replica ogni volume su più macchine.</translation>
     </message>
     <message>
         <source>Load balancer</source>
@@ -8831,15 +8986,15 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>MetalLB: gives services addresses of your network.</source>
-        <translation>MetalLB: assegna ai servizi indirizzi della propria rete.</translation>
+        <translation>MetalLB: assegna ai servizi indirizzi della tua rete.</translation>
     </message>
     <message>
         <source>Ingress</source>
         <translation>Ingress</translation>
     </message>
     <message>
-        <source>Traefik: leads web addresses to applications.</source>
-        <translation>Traefik: instrada gli indirizzi web verso le applicazioni.</translation>
+        <source>Traefik: routes host names to applications.</source>
+        <translation>Traefik: instrada i nomi host verso le applicazioni.</translation>
     </message>
     <message>
         <source>Certificates</source>
@@ -8854,8 +9009,8 @@ Dopo: %2</translation>
         <translation>Flux</translation>
     </message>
     <message>
-        <source>Keeps the cluster as your Git repository says.</source>
-        <translation>Mantiene il cluster come descritto nel repository Git.</translation>
+        <source>Keeps the cluster in sync with your Git repo.</source>
+        <translation>Mantiene il cluster allineato al tuo repository Git.</translation>
     </message>
     <message>
         <source>Repository</source>
@@ -8870,8 +9025,8 @@ Dopo: %2</translation>
         <translation>Applicazione</translation>
     </message>
     <message>
-        <source>Something of your own from an image: a blog, a shop.</source>
-        <translation>Qualcosa di tuo da un’immagine: un blog, un negozio.</translation>
+        <source>Your own app from an image: a blog, a shop.</source>
+        <translation>Una tua app da un’immagine: un blog, un negozio.</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -8879,7 +9034,7 @@ Dopo: %2</translation>
         <translation>%2: %1</translation>
     </message>
     <message>
-        <source>%1: this castle asks for %2. What the host has is not known yet; Plan or Refresh looks at it.</source>
+        <source>%1: this castle requests %2. The host&apos;s capacity is not known yet; Plan or Refresh reads it.</source>
         <translation>%1: questo castello richiede %2. Le risorse dell&apos;host non sono ancora note; le rilevano Pianifica o Aggiorna.</translation>
     </message>
     <message>
@@ -8920,11 +9075,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Drag these onto a host</source>
-        <translation>Trascinarle su un host</translation>
+        <translation>Trascinale su un host</translation>
     </message>
     <message>
         <source>Drop control planes or workers here</source>
-        <translation>Rilasciare qui control plane o worker</translation>
+        <translation>Rilascia qui control plane o worker</translation>
     </message>
     <message>
         <source>on host %1</source>
@@ -8945,14 +9100,6 @@ Dopo: %2</translation>
     <message>
         <source>no longer in the castle</source>
         <translation>non più nel castello</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln here</source>
-        <comment>machines of a group on this host</comment>
-        <translation>
-            <numerusform>%Ln qui</numerusform>
-            <numerusform>%Ln qui</numerusform>
-        </translation>
     </message>
     <message>
         <source>VM %1</source>
@@ -9051,9 +9198,9 @@ Dopo: %2</translation>
         <translation>%1 non si può scrivere; il castello invece è stato salvato</translation>
     </message>
     <message>
-        <source>drawn</source>
+        <source>not deployed</source>
         <comment>state of a machine</comment>
-        <translation>solo disegnata</translation>
+        <translation>senza deploy</translation>
     </message>
     <message>
         <source>to be created</source>
@@ -9071,9 +9218,9 @@ Dopo: %2</translation>
         <translation>da distruggere</translation>
     </message>
     <message>
-        <source>being worked on</source>
+        <source>in progress</source>
         <comment>state of a machine</comment>
-        <translation>in lavorazione</translation>
+        <translation>in corso</translation>
     </message>
     <message>
         <source>not ready</source>
@@ -9101,9 +9248,9 @@ Dopo: %2</translation>
         <translation>ferma</translation>
     </message>
     <message>
-        <source>gone</source>
+        <source>destroyed</source>
         <comment>state of a machine</comment>
-        <translation>rimossa</translation>
+        <translation>distrutta</translation>
     </message>
     <message>
         <source>%1. Usage: %2</source>
@@ -9111,11 +9258,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>say what to do; “castello help” lists the commands</source>
-        <translation>indicare che cosa fare; “castello help” elenca i comandi</translation>
+        <translation>indica che cosa fare; “castello help” elenca i comandi</translation>
     </message>
     <message>
         <source>“%1” is a castle, and there is no display to show it on; say what to do with it, for example “castello validate %1”</source>
-        <translation>“%1” è un castello, e non c&apos;è uno schermo su cui mostrarlo; dire che cosa farne, per esempio “castello validate %1”</translation>
+        <translation>“%1” è un castello, e non c&apos;è uno schermo su cui mostrarlo; di&apos; che cosa farne, per esempio “castello validate %1”</translation>
     </message>
     <message>
         <source>“%1” is a file, but none with the name of a castle; castles end in .castle.yaml</source>
@@ -9128,7 +9275,7 @@ Dopo: %2</translation>
     <message>
         <source>say what to do with “%1”:
 %2</source>
-        <translation>indicare che cosa fare con “%1”:
+        <translation>indica che cosa fare con “%1”:
 %2</translation>
     </message>
     <message>
@@ -9160,8 +9307,8 @@ Dopo: %2</translation>
         <translation>macchine simulate invece di quelle proprie del castello</translation>
     </message>
     <message>
-        <source>how much faster than life the lab is: 1 to 1000</source>
-        <translation>quanto il lab è più veloce del reale: da 1 a 1000</translation>
+        <source>lab speed, times real time: 1 to 1000</source>
+        <translation>velocità del lab rispetto al tempo reale: da 1 a 1000</translation>
     </message>
     <message>
         <source>where secrets are: keychain, environment or file:PATH</source>
@@ -9173,7 +9320,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>plan the destruction</source>
-        <translation>pianificare la distruzione</translation>
+        <translation>pianifica la distruzione</translation>
     </message>
     <message>
         <source>only when its lifetime is over; else do nothing</source>
@@ -9181,7 +9328,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>do what this plan says, and nothing else, without asking</source>
-        <translation>fare ciò che dice questo piano, e nient’altro, senza chiedere</translation>
+        <translation>fa ciò che dice questo piano, e nient’altro, senza chiedere</translation>
     </message>
     <message>
         <source>what to start from: another castle than the sample, or a snapshot of etcd</source>
@@ -9196,36 +9343,36 @@ Dopo: %2</translation>
         <translation>per quanto tempo vale; un anno se non è detto</translation>
     </message>
     <message>
-        <source>print for programs</source>
-        <translation>stampare in formato per programmi</translation>
+        <source>print JSON</source>
+        <translation>stampa in JSON</translation>
     </message>
     <message>
         <source>deploy a castle in the lab, from nothing, and show what came of it</source>
-        <translation>eseguire il deploy di un castello nel lab, da zero, e mostrarne il risultato</translation>
+        <translation>esegue il deploy di un castello nel lab, da zero, e ne mostra il risultato</translation>
     </message>
     <message>
         <source>check a castle; nothing is contacted</source>
-        <translation>controllare un castello; non viene contattato nulla</translation>
+        <translation>controlla un castello; non viene contattato nulla</translation>
     </message>
     <message>
         <source>write every file that follows from a castle</source>
-        <translation>scrivere tutti i file che derivano da un castello</translation>
+        <translation>scrive tutti i file che derivano da un castello</translation>
     </message>
     <message>
         <source>show what a deploy would do; exit code 2 when that is something</source>
-        <translation>mostrare che cosa farebbe un deploy; codice di uscita 2 se c&apos;è qualcosa da fare</translation>
+        <translation>mostra che cosa farebbe un deploy; codice di uscita 2 se c&apos;è qualcosa da fare</translation>
     </message>
     <message>
-        <source>make the world as the castle says</source>
-        <translation>rendere il mondo come dice il castello</translation>
+        <source>create or update the cluster</source>
+        <translation>crea o aggiorna il cluster</translation>
     </message>
     <message>
-        <source>take away every machine of the castle</source>
-        <translation>eliminare ogni macchina del castello</translation>
+        <source>destroy every machine of the castle</source>
+        <translation>distrugge ogni macchina del castello</translation>
     </message>
     <message>
-        <source>show what there is</source>
-        <translation>mostrare che cosa c&apos;è</translation>
+        <source>show the status</source>
+        <translation>mostra lo stato</translation>
     </message>
     <message>
         <source>print what kubectl needs to reach the cluster, as its administrator: a secret</source>
@@ -9240,12 +9387,12 @@ Dopo: %2</translation>
         <translation>rende macchina del castello una VM che ha perso i suoi segni o è stata creata a mano</translation>
     </message>
     <message>
-        <source>keep what etcd holds beside the castle, encrypted for its operators</source>
-        <translation>salva ciò che etcd contiene accanto al castello, cifrato per i suoi operatori</translation>
+        <source>save an etcd snapshot beside the castle, encrypted for its operators</source>
+        <translation>salva uno snapshot di etcd accanto al castello, cifrato per i suoi operatori</translation>
     </message>
     <message>
-        <source>give a cluster its etcd back that lost more than half of its control planes</source>
-        <translation>restituisce etcd a un cluster che ha perso più della metà dei control plane</translation>
+        <source>restore etcd after more than half of the control planes were lost</source>
+        <translation>ripristina etcd dopo la perdita di più della metà dei control plane</translation>
     </message>
     <message>
         <source>list the Talos images that lie on the castle&apos;s storages</source>
@@ -9257,19 +9404,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
-        <translation>guarda i server Proxmox del castello: certificato, token, diritti, archivi</translation>
+        <translation>guarda i server Proxmox del castello: certificato, token, permessi, storage</translation>
     </message>
     <message>
         <source>print what an administrator runs there to make a token with just the rights needed</source>
-        <translation>stampa ciò che un amministratore esegue lì per creare un token con i soli diritti necessari</translation>
+        <translation>stampa ciò che un amministratore esegue lì per creare un token con i soli permessi necessari</translation>
     </message>
     <message>
         <source>change one value in a castle file and nothing else in it</source>
-        <translation>modificare un valore in un file di castello e nient&apos;altro</translation>
+        <translation>modifica un valore in un file di castello e nient&apos;altro</translation>
     </message>
     <message>
         <source>write a castle with an identity of its own, from the sample or from another castle</source>
-        <translation>scrivere un castello con identità propria, dall&apos;esempio o da un altro castello</translation>
+        <translation>scrive un castello con identità propria, dall&apos;esempio o da un altro castello</translation>
     </message>
     <message>
         <source>print the castle&apos;s Talos secrets in clear, as talosctl reads them</source>
@@ -9277,11 +9424,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>make the operator&apos;s age identity, keep it in the key store and print its recipient</source>
-        <translation>creare l&apos;identità age dell&apos;operatore, conservarla nell&apos;archivio delle chiavi e stamparne il destinatario</translation>
+        <translation>crea l&apos;identità age dell&apos;operatore, la conserva nell&apos;archivio delle chiavi e ne stampa il destinatario</translation>
     </message>
     <message>
         <source>print the recipient of the operator&apos;s age identity</source>
-        <translation>stampare il destinatario dell&apos;identità age dell&apos;operatore</translation>
+        <translation>stampa il destinatario dell&apos;identità age dell&apos;operatore</translation>
     </message>
     <message>
         <source>make the age identity that the cluster gets, which opens encrypted workloads and nothing else, and print its recipient</source>
@@ -9292,24 +9439,24 @@ Dopo: %2</translation>
         <translation>mostra la chiave con cui il cluster legge il repository dei workload, da registrare lì</translation>
     </message>
     <message>
-        <source>have Flux look at Git now, and wait until everything, or one part such as longhorn, is as it stands there</source>
-        <translation>fa guardare Git a Flux ora, e attende che tutto, o una parte come longhorn, sia come sta lì</translation>
+        <source>reconcile now, and wait until everything, or one part such as longhorn, is in sync with Git</source>
+        <translation>riconcilia ora, e attende che tutto, o una parte come longhorn, sia allineato a Git</translation>
     </message>
     <message>
         <source>show how the cluster differs from the workloads repository, and change nothing; the exit code is 2 when it does</source>
-        <translation>mostra in che cosa il cluster è diverso dal repository dei carichi, senza cambiare nulla; il codice d&apos;uscita è 2 se lo è</translation>
+        <translation>mostra in che cosa il cluster è diverso dal repository dei workload, senza cambiare nulla; il codice d&apos;uscita è 2 se lo è</translation>
     </message>
     <message>
-        <source>have Flux leave everything, or one part, as it is</source>
-        <translation>fa lasciare a Flux tutto, o una parte, com&apos;è</translation>
+        <source>suspend Flux for everything, or one part</source>
+        <translation>sospende Flux per tutto, o per una parte</translation>
     </message>
     <message>
-        <source>have Flux go on with what was suspended</source>
-        <translation>fa proseguire Flux con ciò che era sospeso</translation>
+        <source>resume what was suspended</source>
+        <translation>riprende ciò che era sospeso</translation>
     </message>
     <message>
         <source>store a secret, read from the terminal or standard input</source>
-        <translation>salvare un segreto, letto dal terminale o dallo standard input</translation>
+        <translation>salva un segreto, letto dal terminale o dallo standard input</translation>
     </message>
     <message>
         <source>let castles send a provider&apos;s credentials to one more server</source>
@@ -9317,27 +9464,27 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>remove a secret from the key store</source>
-        <translation>rimuovere un segreto dall&apos;archivio delle chiavi</translation>
+        <translation>rimuove un segreto dall&apos;archivio delle chiavi</translation>
     </message>
     <message>
         <source>show the lab and what is in it</source>
-        <translation>mostrare il lab e che cosa contiene</translation>
+        <translation>mostra il lab e che cosa contiene</translation>
     </message>
     <message>
         <source>empty the lab; from now on it plays that release of Proxmox VE</source>
-        <translation>svuota il laboratorio; da ora in poi simula quella versione di Proxmox VE</translation>
+        <translation>svuota il lab; da ora in poi simula quella versione di Proxmox VE</translation>
     </message>
     <message>
-        <source>end the lab; its world is gone</source>
-        <translation>terminare il lab; il suo mondo scompare</translation>
+        <source>stop the lab; its state is lost</source>
+        <translation>ferma il lab; il suo stato va perso</translation>
     </message>
     <message>
         <source>put a VM that is not ours into the lab</source>
-        <translation>mettere nel lab una VM che non è nostra</translation>
+        <translation>mette nel lab una VM che non è nostra</translation>
     </message>
     <message>
         <source>clone a VM in the lab by hand, with its tags and description</source>
-        <translation>clonare a mano una VM nel lab, con i suoi tag e la sua descrizione</translation>
+        <translation>clona a mano una VM nel lab, con i suoi tag e la sua descrizione</translation>
     </message>
     <message>
         <source>cut a host&apos;s power, for two minutes or so many seconds of the lab&apos;s time; 0 is for good</source>
@@ -9377,19 +9524,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 has no lifetime; write one, for example metadata.lifetime: 12h</source>
-        <translation>%1 non ha una durata di vita; scriverne una, ad esempio metadata.lifetime: 12h</translation>
+        <translation>%1 non ha una durata di vita; scrivine una, ad esempio metadata.lifetime: 12h</translation>
     </message>
     <message>
         <source>the machines of %1 do not tell since when they are there; destroy it without --expired</source>
-        <translation>le macchine di %1 non dicono da quando ci sono; distruggerlo senza --expired</translation>
+        <translation>le macchine di %1 non dicono da quando ci sono; distruggilo senza --expired</translation>
     </message>
     <message>
         <source>%1 is not there: there is nothing to destroy</source>
         <translation>%1 non c&apos;è: non c&apos;è nulla da distruggere</translation>
     </message>
     <message>
-        <source>%1 is to live until %2: nothing was done</source>
-        <translation>%1 deve vivere fino al %2: non è stato fatto nulla</translation>
+        <source>%1 expires on %2: nothing was done</source>
+        <translation>%1 scade il %2: non è stato fatto nulla</translation>
     </message>
     <message numerus="yes">
         <source>%n minute(s)</source>
@@ -9434,16 +9581,16 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 viene cancellata, tranne la configurazione e i dischi dati, e si riavvia.</translation>
     </message>
     <message>
-        <source>%1 runs pods: copies of volumes that Longhorn has on its system disk are lost. Where a volume has no other, so is the volume.</source>
-        <translation>%1 esegue pod: le copie dei volumi che Longhorn ha sul suo disco di sistema sono perse. Se un volume non ne ha altre, è perso anche il volume.</translation>
+        <source>%1 runs pods: Longhorn replicas on its system disk are lost. A volume with no other replica is lost too.</source>
+        <translation>%1 esegue pod: le repliche di Longhorn sul suo disco di sistema vanno perse. Se un volume non ne ha altre, è perso anche il volume.</translation>
     </message>
     <message>
         <source>If %1 can come back, stop here and start them: then nothing is lost.</source>
-        <translation>Se %1 possono tornare, fermarsi qui e avviarli: allora non si perde nulla.</translation>
+        <translation>Se %1 possono tornare, fermati qui e avviali: allora non si perde nulla.</translation>
     </message>
     <message>
         <source>%1 does not answer and may have old data of etcd: it must not come back with them. Start its host without its network, and destroy its VM there.</source>
-        <translation>%1 non risponde e può avere vecchi dati di etcd: non deve tornare con quelli. Avviare il suo host senza rete, e distruggere lì la sua VM.</translation>
+        <translation>%1 non risponde e può avere vecchi dati di etcd: non deve tornare con quelli. Avvia il suo host senza rete, e distruggi lì la sua VM.</translation>
     </message>
     <message>
         <source>Volumes on other disks keep their data; Longhorn forgets replicas that are newer.</source>
@@ -9454,9 +9601,9 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>In attesa dello snapshot di %1</translation>
     </message>
     <message>
-        <source>What etcd holds is kept in %1 (%2).</source>
+        <source>etcd snapshot saved to %1 (%2).</source>
         <comment>file, size</comment>
-        <translation>Ciò che etcd contiene è salvato in %1 (%2).</translation>
+        <translation>Snapshot di etcd salvato in %1 (%2).</translation>
     </message>
     <message>
         <source>An operator opens it by hand: age -d -i IDENTITY-FILE %1 &gt; etcd.db</source>
@@ -9468,7 +9615,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Type the castle&apos;s name to go ahead:</source>
-        <translation>Scrivere il nome del castello per procedere:</translation>
+        <translation>Scrivi il nome del castello per procedere:</translation>
     </message>
     <message>
         <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
@@ -9479,8 +9626,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 non ha un repository dei workload; imposta versions.flux e gitops.workloads.remote</translation>
     </message>
     <message>
-        <source>as in Git</source>
-        <translation>come in Git</translation>
+        <source>in sync</source>
+        <translation>allineato</translation>
     </message>
     <message>
         <source>Waiting for %1</source>
@@ -9519,11 +9666,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 holds an operator&apos;s identity already; “castello identity show” prints its recipient. Replacing it would lock you out of your castles</source>
-        <translation>%1 contiene già l&apos;identità di un operatore; “castello identity show” ne stampa il destinatario. Sostituirla farebbe perdere l&apos;accesso ai propri castelli</translation>
+        <translation>%1 contiene già l&apos;identità di un operatore; “castello identity show” ne stampa il destinatario. Sostituirla farebbe perdere l&apos;accesso ai tuoi castelli</translation>
     </message>
     <message>
         <source>Kept in %1 as “%2”. Make a copy of that entry in a safe place: whoever loses it loses the castles&apos; secrets. Recipient:</source>
-        <translation>Conservata la voce “%2”; archivio: %1. Farne una copia in un luogo sicuro: chi la perde, perde i segreti dei castelli. Destinatario:</translation>
+        <translation>Conservata la voce “%2”; archivio: %1. Fanne una copia in un luogo sicuro: chi la perde, perde i segreti dei castelli. Destinatario:</translation>
     </message>
     <message>
         <source>%1 holds no operator&apos;s identity; “castello identity new” makes one</source>
@@ -9551,14 +9698,14 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” is no VMID; write a number</source>
-        <translation>“%1” non è un VMID; scrivere un numero</translation>
+        <translation>“%1” non è un VMID; scrivi un numero</translation>
     </message>
     <message>
         <source>The lab does not run; a rehearsal starts it.</source>
         <translation>Il lab non è in esecuzione; lo avvia una prova (castello rehearse).</translation>
     </message>
     <message>
-        <source>The lab runs, %1 times faster than life; its Proxmox is %2</source>
+        <source>The lab is running at %1 times real time; its Proxmox is %2</source>
         <translation>Il lab è in esecuzione, %1 volte più veloce del reale; il suo Proxmox è %2</translation>
     </message>
     <message>
@@ -9591,7 +9738,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” is no number of seconds; write one, or 0 for good</source>
-        <translation>“%1” non è un numero di secondi; scriverne uno, o 0 per sempre</translation>
+        <translation>“%1” non è un numero di secondi; scrivine uno, o 0 per sempre</translation>
     </message>
     <message>
         <source>%1 is off, and stays so.</source>
@@ -9609,16 +9756,16 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 contiene errori; non è stato fatto nulla</translation>
     </message>
     <message>
-        <source>the castle or the world is not as it was when the plan was made, and more would have to be done; nothing was done. Look at what is planned now, and make the plan again</source>
-        <translation>il castello o il mondo non è più com’era quando il piano è stato fatto e ci sarebbe altro da fare; non è stato fatto nulla. Guardare il piano attuale e rifare il piano</translation>
+        <source>the castle or the cluster has changed since the plan was made, and more would have to be done; nothing was done. Review what is planned now, and plan again</source>
+        <translation>il castello o il cluster è cambiato da quando è stato fatto il piano e ci sarebbe altro da fare; non è stato fatto nulla. Controlla il piano attuale e pianifica di nuovo</translation>
     </message>
     <message>
         <source>Everything on these machines will be lost. Type the castle&apos;s name to go ahead:</source>
-        <translation>Tutto ciò che è su queste macchine andrà perso. Scrivere il nome del castello per procedere:</translation>
+        <translation>Tutto ciò che è su queste macchine andrà perso. Scrivi il nome del castello per procedere:</translation>
     </message>
     <message>
         <source>Go ahead? Type yes:</source>
-        <translation>Procedere? Scrivere yes:</translation>
+        <translation>Procedere? Scrivi yes:</translation>
     </message>
     <message>
         <source>warning: %1: %2</source>
@@ -9630,20 +9777,20 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>    molto probabilmente: %1 %2</translation>
     </message>
     <message>
-        <source>Stopped: %1 steps done, %2 remain. Run the same command again to go on.</source>
-        <translation>Interrotto: %1 passi eseguiti, %2 rimasti. Eseguire di nuovo lo stesso comando per proseguire.</translation>
+        <source>Stopped: %1 steps done, %2 remain. Run the same command again to resume.</source>
+        <translation>Interrotto: %1 passi eseguiti, %2 rimasti. Ripeti lo stesso comando per riprendere.</translation>
     </message>
     <message>
-        <source>Not finished: %1 steps done, %2 remain. Mend the cause and run the same command again to go on.</source>
-        <translation>Non completato: %1 passi eseguiti, %2 rimasti. Rimuovere la causa ed eseguire di nuovo lo stesso comando per proseguire.</translation>
+        <source>Not finished: %1 steps done, %2 remain. Fix the cause and run the same command again to resume.</source>
+        <translation>Non completato: %1 passi eseguiti, %2 rimasti. Risolvi la causa e ripeti lo stesso comando per riprendere.</translation>
     </message>
     <message>
         <source>left over: %1</source>
         <translation>rimasto: %1</translation>
     </message>
     <message>
-        <source>Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
-        <translation>Fatto: %1 macchine sono come dice il castello. “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
+        <source>Done: all %1 machines are ready. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <translation>Fatto: tutte le %1 macchine sono pronte. “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
     </message>
     <message>
         <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
@@ -9651,7 +9798,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the plan cannot be written to %1 (%2); choose another place</source>
-        <translation>il piano non può essere scritto in %1 (%2); scegliere un altro posto</translation>
+        <translation>il piano non può essere scritto in %1 (%2); scegli un altro posto</translation>
     </message>
     <message>
         <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
@@ -9659,11 +9806,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the plan %1 was made for another castle file, for this one before it was changed, or for another place (the lab, or your providers); nothing was done. Make the plan again</source>
-        <translation>il piano %1 è stato fatto per un altro file di castello, per questo prima che venisse modificato o per un altro posto (il laboratorio o i provider); non è stato fatto nulla. Rifare il piano</translation>
+        <translation>il piano %1 è stato fatto per un altro file di castello, per questo prima che venisse modificato o per un altro posto (il lab o i provider); non è stato fatto nulla. Rifai il piano</translation>
     </message>
     <message>
         <source>machine config: other values of %1</source>
-        <translation>configurazione della macchina: altri valori di %1</translation>
+        <translation>machine config: altri valori di %1</translation>
     </message>
     <message>
         <source>%1 (was %2)</source>
@@ -9684,8 +9831,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         </translation>
     </message>
     <message>
-        <source>  Flux brings about: %1</source>
-        <translation>  Flux realizza: %1</translation>
+        <source>  Flux reconciles: %1</source>
+        <translation>  Flux riconcilia: %1</translation>
     </message>
     <message>
         <source>Nothing to destroy.</source>
@@ -9724,8 +9871,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>etcd</translation>
     </message>
     <message>
-        <source>the castle does not ask for it</source>
-        <translation>il castello non la richiede</translation>
+        <source>not in the castle</source>
+        <translation>non è nel castello</translation>
     </message>
     <message>
         <source>Flux: %1</source>
@@ -9745,8 +9892,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>lab (simulato)</translation>
     </message>
     <message>
-        <source>  is to live until %1</source>
-        <translation>  deve vivere fino al %1</translation>
+        <source>  expires on %1</source>
+        <translation>  scade il %1</translation>
     </message>
     <message>
         <source>  not touched: VM %1 (%2) on %3: %4</source>
@@ -9778,20 +9925,20 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1, dalle %2</translation>
     </message>
     <message>
-        <source>Provider now</source>
-        <translation>Il provider ora</translation>
+        <source>Provider task</source>
+        <translation>Task del provider</translation>
     </message>
     <message>
-        <source>Patched by the cluster</source>
-        <translation>Modificato dal cluster</translation>
+        <source>Cluster patches</source>
+        <translation>Patch del cluster</translation>
     </message>
     <message>
-        <source>Patched by the group</source>
-        <translation>Modificato dal gruppo</translation>
+        <source>Group patches</source>
+        <translation>Patch del gruppo</translation>
     </message>
     <message>
-        <source>Patched by itself</source>
-        <translation>Modificato da sé</translation>
+        <source>Machine patches</source>
+        <translation>Patch della macchina</translation>
     </message>
     <message>
         <source>State</source>
@@ -9826,8 +9973,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Talos</translation>
     </message>
     <message>
-        <source>Not as drawn</source>
-        <translation>Diverso dal disegno</translation>
+        <source>Drift</source>
+        <translation>Drift</translation>
     </message>
     <message>
         <source>Identity</source>
@@ -9866,12 +10013,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1, precedente al cambio di nome</translation>
     </message>
     <message>
-        <source>Flux says</source>
-        <translation>Flux dice</translation>
+        <source>Flux state</source>
+        <translation>Stato di Flux</translation>
     </message>
     <message>
         <source>none yet; “Save as” gives one</source>
-        <translation>ancora nessuna; “Salva come” ne assegna una</translation>
+        <translation>ancora nessuna; “Salva con nome” ne assegna una</translation>
     </message>
     <message>
         <source>Name</source>
@@ -10051,7 +10198,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>motivo</translation>
     </message>
     <message>
-        <source>lost for good</source>
+        <source>lost forever</source>
         <comment>data in the plan</comment>
         <translation>perso per sempre</translation>
     </message>
@@ -10110,14 +10257,14 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>bootstrap eseguito una sola volta, su %1</translation>
     </message>
     <message>
-        <source>runs on the cluster and makes of it what Git says</source>
-        <translation>gira sul cluster e ne fa quello che dice Git</translation>
+        <source>runs on the cluster and keeps it in sync with Git</source>
+        <translation>gira sul cluster e lo mantiene allineato a Git</translation>
     </message>
     <message numerus="yes">
-        <source>%n part(s) that Flux brings about</source>
+        <source>%n part(s) managed by Flux</source>
         <translation>
-            <numerusform>%n parte realizzata da Flux</numerusform>
-            <numerusform>%n parti realizzate da Flux</numerusform>
+            <numerusform>%n parte gestita da Flux</numerusform>
+            <numerusform>%n parti gestite da Flux</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10138,7 +10285,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
-        <translation>Il castello non è mai stato salvato, quindi su disco non c&apos;è nulla con cui confrontarlo. Salvarlo prima.</translation>
+        <translation>Il castello non è mai stato salvato, quindi su disco non c&apos;è nulla con cui confrontarlo. Salvalo prima.</translation>
     </message>
     <message>
         <source>%1 is encrypted, so it cannot be compared here.</source>
@@ -10155,10 +10302,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Not on disk yet. “castello generate” writes it to %1.</source>
         <translation>Non ancora su disco. “castello generate” lo scrive in %1.</translation>
-    </message>
-    <message>
-        <source>Nothing was deployed from here yet. After a deploy, this shows what has changed since.</source>
-        <translation>Da qui non è ancora stato eseguito alcun deploy. Dopo un deploy, qui si vede che cosa è cambiato da allora.</translation>
     </message>
     <message>
         <source>No difference: this is what was deployed last.</source>
@@ -10185,15 +10328,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Non succede nulla prima del prossimo deploy.</translation>
     </message>
     <message numerus="yes">
-        <source>Give %n machine(s) that run another address?</source>
+        <source>Readdress %n running machine(s)?</source>
         <translation>
-            <numerusform>Dare un altro indirizzo a una macchina in esecuzione?</numerusform>
-            <numerusform>Dare un altro indirizzo a %n macchine in esecuzione?</numerusform>
+            <numerusform>Cambiare indirizzo a %n macchina in esecuzione?</numerusform>
+            <numerusform>Cambiare indirizzo a %n macchine in esecuzione?</numerusform>
         </translation>
     </message>
     <message>
-        <source>Give a cluster that runs another address?</source>
-        <translation>Dare un altro indirizzo a un cluster in funzione?</translation>
+        <source>Change a running cluster&apos;s address?</source>
+        <translation>Cambiare indirizzo a un cluster in esecuzione?</translation>
     </message>
     <message>
         <source>&amp;Change the castle</source>
@@ -10225,14 +10368,14 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>annullato</translation>
     </message>
     <message>
-        <source>not begun: a step before it failed</source>
+        <source>skipped: an earlier step failed</source>
         <comment>state of a step</comment>
-        <translation>non iniziato: un passo precedente è fallito</translation>
+        <translation>saltato: un passo precedente è fallito</translation>
     </message>
     <message>
-        <source>not begun: the run was ending</source>
+        <source>skipped: the run was stopping</source>
         <comment>state of a step</comment>
-        <translation>non iniziato: l&apos;esecuzione stava terminando</translation>
+        <translation>saltato: l&apos;esecuzione si stava arrestando</translation>
     </message>
     <message>
         <source>Castello knows no web interface of this provider</source>
@@ -10240,11 +10383,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Select a machine or a host first</source>
-        <translation>Selezionare prima una macchina o un host</translation>
+        <translation>Seleziona prima una macchina o un host</translation>
     </message>
     <message>
-        <source>The lab has no web interface; choose the castle&apos;s own providers as the place</source>
-        <translation>Il laboratorio non ha un&apos;interfaccia web; scegliere come luogo i provider del castello</translation>
+        <source>The lab has no web interface; switch to the castle&apos;s own providers</source>
+        <translation>Il lab non ha un&apos;interfaccia web; passa ai provider del castello</translation>
     </message>
     <message>
         <source>This machine has no VM yet; a deploy makes it</source>
@@ -10280,7 +10423,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Adopt it? Type yes:</source>
-        <translation>Adottarla? Scrivere yes:</translation>
+        <translation>Adottarla? Scrivi yes:</translation>
     </message>
     <message>
         <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
@@ -10304,7 +10447,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Delete them? Type yes:</source>
-        <translation>Eliminarle? Scrivere yes:</translation>
+        <translation>Eliminarle? Scrivi yes:</translation>
     </message>
     <message>
         <source>deleted: %1</source>
@@ -10333,7 +10476,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” names no token; write USER@REALM!NAME, like %2</source>
-        <translation>“%1” non indica un token; scrivere UTENTE@REALM!NOME, come %2</translation>
+        <translation>“%1” non indica un token; scrivi UTENTE@REALM!NOME, come %2</translation>
     </message>
     <message>
         <source># for %1, as root on one of its hosts; the token&apos;s secret is printed once:</source>
@@ -10341,19 +10484,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>There is no entry “%1” in %2 yet: enter the token&apos;s secret.</source>
-        <translation>Non c&apos;è ancora una voce “%1” in %2: inserire il segreto del token.</translation>
+        <translation>Non c&apos;è ancora una voce “%1” in %2: inserisci il segreto del token.</translation>
     </message>
     <message>
         <source>&amp;Connect to Proxmox VE…</source>
-        <translation>&amp;Collegarsi a Proxmox VE…</translation>
+        <translation>&amp;Connetti a Proxmox VE…</translation>
     </message>
     <message>
         <source>Connect to Pro&amp;xmox VE…</source>
-        <translation>Collegarsi a Pro&amp;xmox VE…</translation>
+        <translation>Connetti a Pro&amp;xmox VE…</translation>
     </message>
     <message>
         <source>Brings a Proxmox server&apos;s hosts into the castle: certificate, token, rights, storages</source>
-        <translation>Porta nel castello gli host di un server Proxmox: certificato, token, diritti, archivi</translation>
+        <translation>Porta nel castello gli host di un server Proxmox: certificato, token, permessi, storage</translation>
     </message>
     <message>
         <source>Open &amp;in Proxmox</source>
@@ -10365,25 +10508,25 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the lab does not run, and its secrets are gone with it: deploy to it first</source>
-        <translation>il lab non è in esecuzione e i suoi segreti sono scomparsi con esso: eseguirvi prima un deploy</translation>
+        <translation>il lab non è in esecuzione e i suoi segreti sono scomparsi con esso: fai prima un deploy</translation>
     </message>
     <message>
         <source>was done meanwhile</source>
         <translation>è stato fatto nel frattempo</translation>
     </message>
     <message>
-        <source>%1 is gone: no VM, disk or other resource of it is left.</source>
-        <translation>%1 non c&apos;è più: non ne resta nessuna VM, nessun disco né altra risorsa.</translation>
+        <source>%1 is destroyed: no VM, disk or other resource is left.</source>
+        <translation>%1 è stato distrutto: non resta nessuna VM, nessun disco né altra risorsa.</translation>
     </message>
     <message>
-        <source>The drawing and the images stay: Deploy makes it rise again.</source>
-        <translation>Il disegno e le immagini restano: Deploy lo fa risorgere.</translation>
+        <source>The drawing and the images stay: you can deploy again.</source>
+        <translation>Il disegno e le immagini restano: puoi rifare il deploy.</translation>
     </message>
     <message numerus="yes">
-        <source>%1 is deployed: %n machine(s) are as the castle says.</source>
+        <source>%1 is deployed: %n machine(s) are ready.</source>
         <translation>
-            <numerusform>Deploy di %1 completato: %n macchina è come dice il castello.</numerusform>
-            <numerusform>Deploy di %1 completato: %n macchine sono come dice il castello.</numerusform>
+            <numerusform>Deploy di %1 completato: %n macchina è pronta.</numerusform>
+            <numerusform>Deploy di %1 completato: tutte le %n macchine sono pronte.</numerusform>
         </translation>
     </message>
     <message>
@@ -10391,16 +10534,16 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Questa era una prova: nulla è uscito da questo computer.</translation>
     </message>
     <message>
-        <source>All steps are done, but the result was not found as planned.</source>
-        <translation>Tutti i passi sono stati eseguiti, ma il risultato non corrisponde al piano.</translation>
+        <source>All steps are done, but verification failed.</source>
+        <translation>Tutti i passi sono stati eseguiti, ma la verifica del risultato non è riuscita.</translation>
     </message>
     <message>
         <source>Plan again: the new plan says what is still to do.</source>
-        <translation>Pianificare di nuovo: il nuovo piano dice che cosa resta da fare.</translation>
+        <translation>Pianifica di nuovo: il nuovo piano dice che cosa resta da fare.</translation>
     </message>
     <message>
-        <source>Look at the new plan and run it: it says what differs.</source>
-        <translation>Esaminare il nuovo piano ed eseguirlo: dice che cosa è diverso.</translation>
+        <source>Review the new plan and run it: it shows what differs.</source>
+        <translation>Controlla il nuovo piano ed eseguilo: mostra che cosa è diverso.</translation>
     </message>
     <message numerus="yes">
         <source>%n step(s) remain.</source>
@@ -10418,18 +10561,18 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>You cancelled the deploy of %1.</source>
-        <translation>Il deploy di %1 è stato annullato dall&apos;utente.</translation>
+        <translation>Hai annullato il deploy di %1.</translation>
     </message>
     <message>
         <source>You cancelled the destruction of %1.</source>
-        <translation>La distruzione di %1 è stata annullata dall&apos;utente.</translation>
+        <translation>Hai annullato la distruzione di %1.</translation>
     </message>
     <message>
-        <source>Resume goes on from here; Destroy takes away what exists.</source>
+        <source>Resume continues from here; Destroy removes what exists.</source>
         <translation>Riprendi prosegue da qui; Distruggi elimina ciò che esiste.</translation>
     </message>
     <message>
-        <source>Resume goes on from here.</source>
+        <source>Resume continues from here.</source>
         <translation>Riprendi prosegue da qui.</translation>
     </message>
     <message>
@@ -10445,28 +10588,28 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         </translation>
     </message>
     <message>
-        <source>See that the provider can be reached again, then Retry: it goes on from here.</source>
-        <translation>Assicurarsi che il provider sia di nuovo raggiungibile, poi Riprova: prosegue da qui.</translation>
+        <source>Make sure the provider is reachable, then Retry: it continues from here.</source>
+        <translation>Assicurati che il provider sia raggiungibile, poi Riprova: prosegue da qui.</translation>
     </message>
     <message>
-        <source>Mend the cause, then Retry: it goes on from here and repeats nothing.</source>
-        <translation>Rimuovere la causa, poi Riprova: prosegue da qui e non ripete nulla.</translation>
+        <source>Fix the cause, then Retry: it continues from here and repeats nothing.</source>
+        <translation>Risolvi la causa, poi Riprova: prosegue da qui e non ripete nulla.</translation>
     </message>
     <message>
         <source>Warning: %1: %2</source>
         <translation>Avviso: %1: %2</translation>
     </message>
     <message>
-        <source>The lab ended while the run was on.</source>
-        <translation>Il lab è terminato durante l&apos;esecuzione.</translation>
+        <source>The lab stopped during the run.</source>
+        <translation>Il lab si è fermato durante l&apos;esecuzione.</translation>
     </message>
     <message>
-        <source>Retry starts a new lab. It is empty, so that everything is made anew.</source>
+        <source>Retry starts a new lab. It is empty, so everything is created again.</source>
         <translation>Riprova avvia un nuovo lab. È vuoto, quindi tutto viene creato da capo.</translation>
     </message>
     <message>
         <source>You cancelled before anything was done.</source>
-        <translation>Annullato dall&apos;utente prima che venisse fatto qualcosa.</translation>
+        <translation>Hai annullato prima che venisse fatto qualcosa.</translation>
     </message>
     <message>
         <source>Nothing was done.</source>
@@ -10474,15 +10617,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Plan again when you are ready.</source>
-        <translation>Pianificare di nuovo quando si è pronti.</translation>
+        <translation>Pianifica di nuovo quando vuoi.</translation>
     </message>
     <message>
-        <source>Mend the cause, then plan again.</source>
-        <translation>Rimuovere la causa, poi pianificare di nuovo.</translation>
+        <source>Fix the cause, then plan again.</source>
+        <translation>Risolvi la causa, poi pianifica di nuovo.</translation>
     </message>
     <message>
-        <source>Nothing was done: the world has changed since this plan was made.</source>
-        <translation>Non è stato fatto nulla: il mondo è cambiato da quando è stato fatto questo piano.</translation>
+        <source>Nothing was done: the cluster has changed since this plan was made.</source>
+        <translation>Non è stato fatto nulla: il cluster è cambiato da quando è stato fatto questo piano.</translation>
     </message>
     <message>
         <source>Look at the new plan and start again.</source>
@@ -10493,8 +10636,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Nulla da distruggere: qui non esiste nulla di %1.</translation>
     </message>
     <message>
-        <source>Nothing to do: the world is as the castle says.</source>
-        <translation>Nulla da fare: il mondo è come dice il castello.</translation>
+        <source>Nothing to do: everything is up to date.</source>
+        <translation>Nulla da fare: è tutto aggiornato.</translation>
     </message>
     <message>
         <source>%1 h %2 min</source>
@@ -10560,15 +10703,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Qt&apos;s TLS backend for OpenSSL cannot be loaded, and Talos&apos;s Ed25519 certificates need it; install OpenSSL 3 and Qt&apos;s plugin tls/qopensslbackend, or unpack Castello&apos;s archive again</source>
-        <translation>il backend TLS di Qt per OpenSSL non può essere caricato, e serve ai certificati Ed25519 di Talos; installare OpenSSL 3 e il plugin di Qt tls/qopensslbackend, oppure estrarre di nuovo l&apos;archivio di Castello</translation>
+        <translation>il backend TLS di Qt per OpenSSL non può essere caricato, e serve ai certificati Ed25519 di Talos; installa OpenSSL 3 e il plugin di Qt tls/qopensslbackend, oppure estrai di nuovo l&apos;archivio di Castello</translation>
     </message>
     <message>
         <source>a TLS handshake with Ed25519 certificates failed, so no Talos machine can be reached; check that Qt and Castello use the same OpenSSL 3</source>
-        <translation>un handshake TLS con certificati Ed25519 non è riuscito, quindi nessuna macchina Talos è raggiungibile; controllare che Qt e Castello usino lo stesso OpenSSL 3</translation>
+        <translation>un handshake TLS con certificati Ed25519 non è riuscito, quindi nessuna macchina Talos è raggiungibile; controlla che Qt e Castello usino lo stesso OpenSSL 3</translation>
     </message>
     <message>
         <source>icons cannot be drawn; install Qt&apos;s SVG plugins</source>
-        <translation>le icone non possono essere disegnate; installare i plugin SVG di Qt</translation>
+        <translation>le icone non possono essere disegnate; installa i plugin SVG di Qt</translation>
     </message>
     <message>
         <source>The window, its dialogs and TLS with Ed25519 work.</source>
@@ -10576,7 +10719,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” holds an age identity, which is sent to no server; name the entry of a token. If you did not write this castle, do not trust it</source>
-        <translation>“%1” contiene un&apos;identità age, che non viene inviata ad alcun server; indicare la voce di un token. Se questo castello è stato scritto da altri, non fidarsene</translation>
+        <translation>“%1” contiene un&apos;identità age, che non viene inviata ad alcun server; indica la voce di un token. Se questo castello è stato scritto da altri, non fidarti</translation>
     </message>
     <message>
         <source>the Image Factory</source>
@@ -10600,15 +10743,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Take %1 or later.</source>
-        <translation>Usare %1 o successiva.</translation>
+        <translation>Usa %1 o successiva.</translation>
     </message>
     <message>
         <source>%1 runs Talos %2, which cannot read configs of contract %3; write the old versions.contract again, or first upgrade every machine: “%4”</source>
-        <translation>%1 esegue Talos %2, che non sa leggere le configurazioni del contratto %3; riscrivere il vecchio versions.contract, o prima aggiornare ogni macchina: “%4”</translation>
+        <translation>%1 esegue Talos %2, che non sa leggere le configurazioni del contratto %3; riscrivi il vecchio versions.contract, o prima aggiorna ogni macchina: “%4”</translation>
     </message>
     <message>
         <source>%1 %2 runs, and it is upgraded one minor version at a time: %3. Write each, or its newest patch release, as versions.%4 and deploy</source>
-        <translation>È in esecuzione %1 %2, che si aggiorna di una versione minore alla volta: %3. Scrivere ciascuna, o la sua patch più recente, in versions.%4 ed eseguire il deploy</translation>
+        <translation>È in esecuzione %1 %2, che si aggiorna di una versione minore alla volta: %3. Scrivi ciascuna, o la sua patch più recente, in versions.%4 ed esegui il deploy</translation>
     </message>
     <message>
         <source>This is %1, written or by default, and it reaches to %2. %3 is free.</source>
@@ -10616,7 +10759,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH public key (ssh-ed25519 …, ssh-rsa …) without commas</source>
-        <translation>Questo non è un destinatario age; copiarne uno intero (age1…, age1pq1…), o una chiave pubblica SSH (ssh-ed25519 …, ssh-rsa …) senza virgole</translation>
+        <translation>Questo non è un destinatario age; copiane uno intero (age1…, age1pq1…), o una chiave pubblica SSH (ssh-ed25519 …, ssh-rsa …) senza virgole</translation>
     </message>
     <message>
         <source>Talos refuses %1 beside the document %2, which replaces it</source>
@@ -10624,19 +10767,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Write it as a patch with “apiVersion: v1alpha1” and “kind: %1”, or keep an older versions.contract.</source>
-        <translation>Scriverlo come patch con “apiVersion: v1alpha1” e “kind: %1”, o tenere un versions.contract precedente.</translation>
+        <translation>Scrivilo come patch con “apiVersion: v1alpha1” e “kind: %1”, o tieni un versions.contract precedente.</translation>
     </message>
     <message>
         <source>This patch mounts /var/lib/longhorn, which lies on the system disk; take that mount out unless replicas live there: the castle&apos;s Longhorn uses /var/mnt/longhorn</source>
-        <translation>Questa patch monta /var/lib/longhorn, che sta sul disco di sistema; togliere quel mount se non ci sono repliche: il Longhorn del castello usa /var/mnt/longhorn</translation>
+        <translation>Questa patch monta /var/lib/longhorn, che sta sul disco di sistema; togli quel mount se non ci sono repliche: il Longhorn del castello usa /var/mnt/longhorn</translation>
     </message>
     <message>
         <source>This does not fit here; write it like %1</source>
-        <translation>Questo qui non va bene; scriverlo come %1</translation>
+        <translation>Questo qui non va bene; scrivilo come %1</translation>
     </message>
     <message>
         <source>This is no certificate; paste the PEM of the authority that signed the server&apos;s</source>
-        <translation>Questo non è un certificato; incollare il PEM dell&apos;autorità che ha firmato quello del server</translation>
+        <translation>Questo non è un certificato; incolla il PEM dell&apos;autorità che ha firmato quello del server</translation>
     </message>
     <message>
         <source>This must name an entry of the key store that begins with “registry”; “castello secret set registry” keeps USER:PASSWORD there</source>
@@ -10644,19 +10787,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>The castle still needs the internet; write %1</source>
-        <translation>Il castello ha ancora bisogno di internet; scrivere %1</translation>
+        <translation>Il castello ha ancora bisogno di internet; scrivi %1</translation>
     </message>
     <message>
         <source>Let&apos;s Encrypt is on the internet; take this component out</source>
-        <translation>Let&apos;s Encrypt sta su internet; togliere questo componente</translation>
+        <translation>Let&apos;s Encrypt sta su internet; togli questo componente</translation>
     </message>
     <message>
         <source>Take one of these, or Talos %1. On a living castle upgrade Talos first.</source>
-        <translation>Usare una di queste, oppure Talos %1. In un castello vivo aggiornare prima Talos.</translation>
+        <translation>Usa una di queste, oppure Talos %1. In un castello in funzione aggiorna prima Talos.</translation>
     </message>
     <message>
         <source>%1 %2 asks for Kubernetes v1.%3 or later; raise versions.kubernetes, or take an older %1</source>
-        <translation>%1 %2 richiede Kubernetes v1.%3 o successivo; alzare versions.kubernetes, o usare un %1 precedente</translation>
+        <translation>%1 %2 richiede Kubernetes v1.%3 o successivo; alza versions.kubernetes, o usa un %1 precedente</translation>
     </message>
     <message>
         <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn enters the host&apos;s iscsid</source>
@@ -10668,7 +10811,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” is no login of a registry; keep USER:PASSWORD there</source>
-        <translation>“%1” non è un accesso a un registry; conservarvi UTENTE:PASSWORD</translation>
+        <translation>“%1” non è un accesso a un registry; salva lì UTENTE:PASSWORD</translation>
     </message>
     <message>
         <source>Talos to be in its stage “running”</source>
@@ -10676,19 +10819,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>this computer must reach it; or name your own as sources.imageFactory, or bring the image as a file: “castello images add FILE”</source>
-        <translation>questo computer deve raggiungerla; oppure indicarne una propria in sources.imageFactory, o portare l&apos;immagine come file: “castello images add FILE”</translation>
+        <translation>questo computer deve raggiungerla; oppure indicane una tua in sources.imageFactory, o porta l&apos;immagine come file: “castello images add FILE”</translation>
     </message>
     <message>
         <source>Flux met an encrypted file, and its Kustomization has no spec.decryption; “castello identity cluster FILE” says how the castle&apos;s get one. Give your own the provider sops and the Secret sops-age</source>
-        <translation>Flux ha trovato un file cifrato e la sua Kustomization non ha spec.decryption; “castello identity cluster FILE” dice come darlo a quelle del castello. Alle proprie dare il provider sops e il Secret sops-age</translation>
+        <translation>Flux ha trovato un file cifrato e la sua Kustomization non ha spec.decryption; “castello identity cluster FILE” dice come darlo a quelle del castello. Alle tue dai il provider sops e il Secret sops-age</translation>
     </message>
     <message>
         <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; install yours with “castello kubeconfig FILE”, then deploy again</source>
-        <translation>la macchina si è unita e le serve una rete dei pod, che con “cni: none” non viene installata; installare la propria con “castello kubeconfig FILE”, poi ripetere il deploy</translation>
+        <translation>la macchina si è unita e le serve una rete dei pod, che con “cni: none” non viene installata; installa la tua con “castello kubeconfig FILE”, poi ripeti il deploy</translation>
     </message>
     <message>
         <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
-        <translation>la macchina è di nuovo in modalità di manutenzione: l&apos;installazione è fallita, o è stata riavviata nel frattempo. Verificare che possa scaricare l&apos;immagine dell&apos;installer e ripetere il deploy</translation>
+        <translation>la macchina è di nuovo in modalità di manutenzione: l&apos;installazione è fallita, o è stata riavviata nel frattempo. Verifica che possa scaricare l&apos;immagine dell&apos;installer e ripeti il deploy</translation>
     </message>
     <message>
         <source>Talos to run from its disk</source>
@@ -10696,11 +10839,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Deleting takes Datastore.Allocate, which lets a token delete anything on %1, so Castello asks for it nowhere. As root on %2 run: pvesm free %3</source>
-        <translation>Per eliminare serve Datastore.Allocate, con cui un token può eliminare tutto su %1: perciò Castello non lo chiede. Come root su %2 eseguire: pvesm free %3</translation>
+        <translation>Per eliminare serve Datastore.Allocate, con cui un token può eliminare tutto su %1: perciò Castello non lo chiede. Come root su %2 esegui: pvesm free %3</translation>
     </message>
     <message>
         <source>“%1” is not the file that %2 needs; fetch %3</source>
-        <translation>“%1” non è il file che serve a %2; scaricare %3</translation>
+        <translation>“%1” non è il file che serve a %2; scarica %3</translation>
     </message>
     <message>
         <source>if it is a VNet, SDN.Use on /sdn/zones/ZONE/%1 is missing; Datacenter, SDN, VNets shows its ZONE</source>
@@ -10712,11 +10855,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>under Datacenter, Options, set User Tag Access to “free”, or to “list” with these among its Predefined Tags; none of them may be among the Registered Tags</source>
-        <translation>in Datacenter, Options impostare User Tag Access su “free”, o su “list” con questi tra i Predefined Tags; nessuno deve stare tra i Registered Tags</translation>
+        <translation>in Datacenter, Options imposta User Tag Access su “free”, o su “list” con questi tra i Predefined Tags; nessuno deve stare tra i Registered Tags</translation>
     </message>
     <message>
         <source>post-quantum keys need OpenSSL 3.5 or later; use Castello&apos;s portable archive, which brings it</source>
-        <translation>le chiavi post-quantistiche richiedono OpenSSL 3.5 o successivo; usare l&apos;archivio portabile di Castello, che lo contiene</translation>
+        <translation>le chiavi post-quantistiche richiedono OpenSSL 3.5 o successivo; usa l&apos;archivio portabile di Castello, che lo contiene</translation>
     </message>
     <message>
         <source>this is no whole private key in OpenSSH&apos;s form; “ssh-keygen -p -f FILE” writes that form</source>
@@ -10724,11 +10867,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>age does not take this SSH key; give a whole one of type ssh-ed25519, or ssh-rsa with 2048 bits or more</source>
-        <translation>age non accetta questa chiave SSH; darne una intera di tipo ssh-ed25519, o ssh-rsa con almeno 2048 bit</translation>
+        <translation>age non accetta questa chiave SSH; indicane una intera di tipo ssh-ed25519, o ssh-rsa con almeno 2048 bit</translation>
     </message>
     <message>
         <source>the SSH key has a passphrase; give one without, or make an age identity with “castello identity new”</source>
-        <translation>la chiave SSH ha una passphrase; darne una senza, o creare un&apos;identità age con “castello identity new”</translation>
+        <translation>la chiave SSH ha una passphrase; indicane una senza, o crea un&apos;identità age con “castello identity new”</translation>
     </message>
     <message>
         <source>where to write: a folder, or the file of a plan or report</source>
@@ -10748,7 +10891,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 is there already; name another file with --out</source>
-        <translation>%1 esiste già; indicare un altro file con --out</translation>
+        <translation>%1 esiste già; indica un altro file con --out</translation>
     </message>
     <message>
         <source>That is the whole report. What looks like a secret was taken out; names and addresses of your machines and servers were not. It is sent nowhere.</source>
@@ -10756,7 +10899,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Write it? Type yes:</source>
-        <translation>Scriverlo? Digitare yes:</translation>
+        <translation>Scriverlo? Digita yes:</translation>
     </message>
     <message>
         <source>The report is %1.</source>
@@ -10772,7 +10915,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Fetch exactly that, then name it: castello images add FILE IMAGE</source>
-        <translation>Scaricare esattamente quello, poi indicarlo: castello images add FILE IMAGE</translation>
+        <translation>Scarica esattamente quello, poi indicalo: castello images add FILE IMAGE</translation>
     </message>
     <message>
         <source>No image is missing.</source>
@@ -10780,7 +10923,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 has no TLS; write https://, or take its authority out</source>
-        <translation>%1 non ha TLS; scrivere https://, o toglierne l’autorità</translation>
+        <translation>%1 non ha TLS; scrivi https://, o togline l’autorità</translation>
     </message>
     <message>
         <source>%1 cannot be built: %2 is not in the repository</source>
@@ -10885,7 +11028,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>your own apps wait for storage and ingress only, and Flux no longer prunes their claims, namespaces and definitions: delete those with kubectl</source>
-        <translation>le tue applicazioni attendono solo archiviazione e ingress, e Flux non ne rimuove più claim, namespace e definizioni: eliminali con kubectl</translation>
+        <translation>le tue applicazioni attendono solo storage e ingress, e Flux non ne rimuove più claim, namespace e definizioni: eliminali con kubectl</translation>
     </message>
     <message>
         <source>chart indexes are read every hour, so that new versions are found</source>
@@ -10901,7 +11044,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>cert-manager is rolled out anew: it checks DNS challenges at public resolvers, not at your router</source>
-        <translation>cert-manager ha un nuovo rollout: verifica le prove DNS su resolver pubblici, non sul tuo router</translation>
+        <translation>cert-manager ha un nuovo rollout: verifica le challenge DNS su resolver pubblici, non sul tuo router</translation>
     </message>
     <message>
         <source>Cilium&apos;s agents are rolled out once: they get SYSLOG, also in the control planes&apos; configs, and a source that spares new clusters such a restart</source>
@@ -10909,11 +11052,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 went from %2 to %3 in the workloads repository; the castle&apos;s file takes that over</source>
-        <translation>%1 è passata da %2 a %3 nel repository dei carichi; il file del castello la riprende</translation>
+        <translation>%1 è passata da %2 a %3 nel repository dei workload; il file del castello la riprende</translation>
     </message>
     <message>
         <source>%1 was changed in the workloads repository, to %2, and in the castle; the castle&apos;s %3 replaces it</source>
-        <translation>%1 è stata cambiata nel repository dei carichi, in %2, e nel castello; la %3 del castello la sostituisce</translation>
+        <translation>%1 è stata cambiata nel repository dei workload, in %2, e nel castello; la %3 del castello la sostituisce</translation>
     </message>
     <message>
         <source>Longhorn %1 has no API v1beta1, and its upgrade would stop at definitions that still have it (longhorn/longhorn#12812). First move their stored versions to v1beta2, as the important notes of Longhorn 1.10 say, and set spec.conversion of each to {strategy: None}; then deploy again</source>
@@ -11009,7 +11152,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 needs %2, which somebody took out of the workloads repository; put it back, or take it out of dependsOn there</source>
-        <translation>%1 richiede %2, che qualcuno ha tolto dal repository dei carichi; rimettila, oppure toglila lì da dependsOn</translation>
+        <translation>%1 richiede %2, che qualcuno ha tolto dal repository dei workload; rimettila, oppure toglila lì da dependsOn</translation>
     </message>
     <message>
         <source>%1 has them</source>
@@ -11048,8 +11191,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Avvisi</translation>
     </message>
     <message>
-        <source>Flux tells a chat or a webhook what fails.</source>
-        <translation>Flux dice a una chat o a un webhook che cosa fallisce.</translation>
+        <source>Sends Flux failures to a chat or a webhook.</source>
+        <translation>Segnala gli errori di Flux a una chat o a un webhook.</translation>
     </message>
     <message>
         <source>when Flux fails</source>
@@ -11064,19 +11207,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>find cycles, races and needless waits in a castle&apos;s workloads repository, or in any Flux repository in FOLDER, and tell when each application will answer; PATH is one cluster&apos;s folder in it. The exit code is 2 with errors or warnings</source>
-        <translation>trova cicli, corse e attese inutili nel repository dei carichi di un castello, o in qualsiasi repository Flux in FOLDER, e dice quando risponderà ogni applicazione; PATH è la cartella di un cluster al suo interno. Il codice di uscita è 2 con errori o avvisi</translation>
+        <translation>trova cicli, race condition e attese inutili nel repository dei workload di un castello, o in qualsiasi repository Flux in FOLDER, e dice quando risponderà ogni applicazione; PATH è la cartella di un cluster al suo interno. Il codice di uscita è 2 con errori o avvisi</translation>
     </message>
     <message>
         <source>the workloads repository is empty; deploy first, or name the folder that “castello generate” writes</source>
-        <translation>il repository dei carichi è vuoto; fai prima il deploy, oppure indica la cartella che scrive “castello generate”</translation>
+        <translation>il repository dei workload è vuoto; fai prima il deploy, oppure indica la cartella che scrive “castello generate”</translation>
     </message>
     <message>
         <source>Nothing found.</source>
         <translation>Nulla da segnalare.</translation>
     </message>
     <message>
-        <source>On a new cluster these answer about so long after Flux has started:</source>
-        <translation>Su un nuovo cluster rispondono circa tanto tempo dopo l’avvio di Flux:</translation>
+        <source>On a new cluster, estimated time from Flux&apos;s start until these answer:</source>
+        <translation>Su un nuovo cluster, tempo stimato dall’avvio di Flux alla risposta:</translation>
     </message>
     <message>
         <source>%1, after %2</source>
@@ -11114,7 +11257,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>  missing, since Flux does not apply it: %1. Deploy, or put back what was taken out of the workloads repository</source>
-        <translation>  manca, perché Flux non lo applica: %1. Fai il deploy, oppure rimetti ciò che è stato tolto dal repository dei carichi</translation>
+        <translation>  manca, perché Flux non lo applica: %1. Fai il deploy, oppure rimetti ciò che è stato tolto dal repository dei workload</translation>
     </message>
     <message>
         <source>Its release on the cluster, and its namespace unless another is given. Under a new name it is installed anew, and does not see what the old one stored.</source>
@@ -11138,7 +11281,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 %2 runs, and cannot be downgraded to %3, which the workloads repository has in the place of %4; revert that there</source>
-        <translation>È in esecuzione %1 %2, che non può tornare a %3, scritta nel repository dei carichi al posto di %4; annulla lì quella modifica</translation>
+        <translation>È in esecuzione %1 %2, che non può tornare a %3, scritta nel repository dei workload al posto di %4; annulla lì quella modifica</translation>
     </message>
     <message>
         <source>%1 %2 runs, and cannot be downgraded to %3; write %2 as %4</source>
@@ -11146,7 +11289,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>these are under HA, so that the HA manager is asked to stop and start them: %1</source>
-        <translation>queste sono sotto HA, perciò è il gestore HA a fermarle e avviarle: %1</translation>
+        <translation>queste sono sotto HA, perciò è l’HA manager a fermarle e avviarle: %1</translation>
     </message>
     <message>
         <source>The virtual address is in “%1”, where %2 has no card to hold it; take an address of one of its networks</source>
@@ -11218,11 +11361,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>make a castle of a living cluster, or of its files or folder: machine configs, talhelper, topf, Terraform</source>
-        <translation>crea un castello da un cluster in vita, o dai suoi file o dalla sua cartella: configurazioni delle macchine, talhelper, topf, Terraform</translation>
+        <translation>crea un castello da un cluster in funzione, o dai suoi file o dalla sua cartella: configurazioni delle macchine, talhelper, topf, Terraform</translation>
     </message>
     <message>
         <source>take over the secrets of a cluster that lives: of its machines, a secrets.yaml, a control plane&apos;s config or a Terraform state, also encrypted by SOPS; - is standard input</source>
-        <translation>prendi i segreti di un cluster in vita: dalle sue macchine, da un secrets.yaml, dalla configurazione di un control plane o da uno state di Terraform, anche cifrati con SOPS; - è lo standard input</translation>
+        <translation>prendi i segreti di un cluster in funzione: dalle sue macchine, da un secrets.yaml, dalla configurazione di un control plane o da uno state di Terraform, anche cifrati con SOPS; - è lo standard input</translation>
     </message>
     <message>
         <source>name the files or the folder of a cluster, or a talosconfig with --from-cluster</source>
@@ -11284,7 +11427,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Non richiede più attenzione.</translation>
     </message>
     <message>
-        <source>Changes in Git do not reach the cluster through it; what runs goes on.</source>
+        <source>Changes in Git are not applied through it; what is running stays up.</source>
         <translation>Le modifiche in Git non raggiungono il cluster per questa via; ciò che gira continua.</translation>
     </message>
     <message>
@@ -11296,11 +11439,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Riprendilo: “castello flux resume”, o dal menu Esecuzione.</translation>
     </message>
     <message>
-        <source>Flux cannot bring it about.</source>
-        <translation>Flux non riesce a realizzarlo.</translation>
+        <source>Flux cannot reconcile it.</source>
+        <translation>Flux non riesce a riconciliarlo.</translation>
     </message>
     <message>
-        <source>Mend what the message names, then run “castello flux reconcile”.</source>
+        <source>Fix what the message names, then run “castello flux reconcile”.</source>
         <translation>Correggi ciò che il messaggio nomina, poi esegui “castello flux reconcile”.</translation>
     </message>
     <message>
@@ -11506,15 +11649,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Ferme con esso: %1.</translation>
     </message>
     <message>
-        <source>Its provider does not tell how it is.</source>
-        <translation>Il suo provider non dice come sta.</translation>
+        <source>Its provider reports no status.</source>
+        <translation>Il suo provider non ne comunica lo stato.</translation>
     </message>
     <message>
-        <source>Mend the provider first.</source>
+        <source>Fix the provider first.</source>
         <translation>Sistema prima il provider.</translation>
     </message>
     <message>
-        <source>Its machines run on.</source>
+        <source>Its machines stay up.</source>
         <translation>Le sue macchine continuano a girare.</translation>
     </message>
     <message>
@@ -11526,7 +11669,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Fa&apos; in modo che gli host si raggiungano di nuovo.</translation>
     </message>
     <message>
-        <source>Its machines run on, and their VMs cannot be changed.</source>
+        <source>Its machines stay up, but their VMs cannot be changed.</source>
         <translation>Le sue macchine continuano a girare, ma le loro VM non si possono modificare.</translation>
     </message>
     <message>
@@ -11583,7 +11726,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>The kubelet evicts pods, and no new ones are scheduled there.</source>
-        <translation>Il kubelet sfratta i pod, e lì non ne vengono schedulati di nuovi.</translation>
+        <translation>Il kubelet fa l&apos;eviction dei pod, e lì non ne vengono schedulati di nuovi.</translation>
     </message>
     <message>
         <source>Kubernetes has it as Ready, and its Talos API does not answer this computer.</source>
@@ -11654,7 +11797,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>etcd non ha il quorum.</translation>
     </message>
     <message>
-        <source>Mend etcd first.</source>
+        <source>Fix etcd first.</source>
         <translation>Sistema prima etcd.</translation>
     </message>
     <message>
@@ -11670,7 +11813,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Nessun pod viene avviato o spostato. Workload, volumi e Flux non si vedono.</translation>
     </message>
     <message>
-        <source>etcd has %1 of %2 votes and no quorum: the Kubernetes API is away.</source>
+        <source>etcd has %1 of %2 votes and no quorum: the Kubernetes API is down.</source>
         <translation>etcd ha %1 voti su %2 e non ha il quorum: l&apos;API di Kubernetes non è disponibile.</translation>
     </message>
     <message>
@@ -11718,8 +11861,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Le repliche che contiene non contano.</translation>
     </message>
     <message>
-        <source>Longhorn&apos;s disk is full, or all of it is promised to replicas.</source>
-        <translation>Il disco di Longhorn è pieno, o è tutto promesso a repliche.</translation>
+        <source>Longhorn&apos;s disk is full, or fully reserved for replicas.</source>
+        <translation>Il disco di Longhorn è pieno, o tutto riservato alle repliche.</translation>
     </message>
     <message>
         <source>Delete snapshots or volumes, or enlarge the data disk of its group and deploy.</source>
@@ -11770,8 +11913,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Non riavviare alcuna macchina finché non è di nuovo sano.</translation>
     </message>
     <message>
-        <source>Its data has no copy: it is lost with the last replica.</source>
-        <translation>I suoi dati non hanno copie: si perdono con l&apos;ultima replica.</translation>
+        <source>It has no redundancy: the data is lost with the last replica.</source>
+        <translation>Non ha ridondanza: i dati si perdono con l&apos;ultima replica.</translation>
     </message>
     <message>
         <source>At most %1 of %2 replicas hold its data.</source>
@@ -11861,8 +12004,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 non risponde.</translation>
     </message>
     <message>
-        <source>%1 is no machine that lives; deploy it first</source>
-        <translation>%1 non è una macchina in vita; fanne prima il deploy</translation>
+        <source>%1 is not a deployed machine; deploy it first</source>
+        <translation>%1 non è ancora stata creata; fanne prima il deploy</translation>
     </message>
     <message>
         <source>the secrets %1 are not here, without which no machine answers; restore the file from Git</source>
@@ -11930,11 +12073,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Evict its pods, as their disruption budgets allow; those without a controller stay</source>
-        <translation>Sfratta i suoi pod, per quanto i disruption budget lo consentono; quelli senza controller restano</translation>
+        <translation>Fai l&apos;eviction dei suoi pod, per quanto i disruption budget lo consentono; quelli senza controller restano</translation>
     </message>
     <message>
-        <source>While it is away: %1</source>
-        <translation>Mentre manca: %1</translation>
+        <source>While it is down: %1</source>
+        <translation>Mentre è ferma: %1</translation>
     </message>
     <message>
         <source>%1 is no machine of this castle; it has: %2</source>
@@ -11945,15 +12088,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Il riavvio è stato interrotto; per concluderlo riavvia di nuovo la macchina, o fai il deploy.</translation>
     </message>
     <message numerus="yes">
-        <source>%n pod(s) still to leave</source>
+        <source>%n pod(s) left to evict</source>
         <translation>
-            <numerusform>deve ancora andarsene %n pod</numerusform>
-            <numerusform>devono ancora andarsene %n pod</numerusform>
+            <numerusform>%n pod in attesa di eviction</numerusform>
+            <numerusform>%n pod in attesa di eviction</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 may not leave yet: %2</source>
-        <translation>%1 non può ancora andarsene: %2</translation>
+        <source>%1 cannot be evicted yet: %2</source>
+        <translation>eviction di %1 non ancora possibile: %2</translation>
     </message>
     <message>
         <source>the cluster has changed since you were asked, and nothing was done; ask again to see what would happen now</source>
@@ -11972,8 +12115,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>elenca tutto, non solo ciò che risalta</translation>
     </message>
     <message>
-        <source>go on with what comes, until Ctrl+C</source>
-        <translation>continua con ciò che arriva, fino a Ctrl+C</translation>
+        <source>follow new output, until Ctrl+C</source>
+        <translation>segue il nuovo output, fino a Ctrl+C</translation>
     </message>
     <message>
         <source>begin with so many of the last; -1 is all, 100 if not said</source>
@@ -11984,7 +12127,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>dell&apos;esecuzione precedente del container</translation>
     </message>
     <message>
-        <source>show what is not well, since when and why; exit code 2 when there is something</source>
+        <source>show what is unhealthy, since when and why; exit code 2 when something is</source>
         <translation>mostra che cosa non va, da quando e perché; codice di uscita 2 quando c&apos;è qualcosa</translation>
     </message>
     <message>
@@ -12009,7 +12152,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>cordon a machine and evict its pods</source>
-        <translation>metti in cordon una macchina e sfratta i suoi pod</translation>
+        <translation>metti in cordon una macchina e fai l&apos;eviction dei suoi pod</translation>
     </message>
     <message>
         <source>let pods onto a machine again</source>
@@ -12032,24 +12175,24 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Non è stato misurato nulla di nome “%1”; “castello top FILE --all” elenca ciò che lo è</translation>
     </message>
     <message>
-        <source>No such event is known of the last week.</source>
-        <translation>Nell&apos;ultima settimana non risulta alcun evento del genere.</translation>
+        <source>No matching events in the last week.</source>
+        <translation>Nessun evento corrispondente nell&apos;ultima settimana.</translation>
     </message>
     <message>
-        <source>No kubelet tells what is used.</source>
-        <translation>Nessun kubelet dice che cosa è in uso.</translation>
+        <source>No kubelet reports usage.</source>
+        <translation>Nessun kubelet comunica l&apos;utilizzo.</translation>
     </message>
     <message>
         <source>The log of %1:</source>
         <translation>Il log di %1:</translation>
     </message>
     <message>
-        <source>The log broke off, and is asked for again: %1</source>
-        <translation>Il log si è interrotto, e viene richiesto di nuovo: %1</translation>
+        <source>The log was interrupted; reconnecting: %1</source>
+        <translation>Log interrotto; riconnessione in corso: %1</translation>
     </message>
     <message>
-        <source>The log goes on.</source>
-        <translation>Il log continua.</translation>
+        <source>The log resumed.</source>
+        <translation>Il log è ripreso.</translation>
     </message>
     <message>
         <source>“castello health FILE --provider lab” shows what comes of it.</source>
@@ -12099,7 +12242,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>L&apos;API non elenca un tipo di oggetti.</translation>
     </message>
     <message>
-        <source>Mend the controller or webhook that the message names.</source>
+        <source>Fix the controller or webhook that the message names.</source>
         <translation>Sistema il controller o il webhook nominato dal messaggio.</translation>
     </message>
     <message>
@@ -12175,12 +12318,338 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>In %1; ciò che cambi qui sparisce con il pod.</translation>
     </message>
     <message>
-        <source>127.0.0.1:%1 leads to port %2 of %3, for every user of this computer, until Ctrl+C.</source>
-        <translation>127.0.0.1:%1 conduce alla porta %2 di %3, per ogni utente di questo computer, fino a Ctrl+C.</translation>
+        <source>127.0.0.1:%1 forwards to port %2 of %3, for every user of this computer, until Ctrl+C.</source>
+        <translation>127.0.0.1:%1 inoltra alla porta %2 di %3, per ogni utente di questo computer, fino a Ctrl+C.</translation>
     </message>
     <message>
         <source>C&amp;luster</source>
         <translation>C&amp;luster</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <comment>seconds</comment>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>not affected.</source>
+        <translation>nessun effetto.</translation>
+    </message>
+    <message>
+        <source>as few as %1 of %2; %3 below full strength.</source>
+        <translation>al minimo %1 su %2; %3 a ranghi ridotti.</translation>
+    </message>
+    <message>
+        <source>quorum held</source>
+        <translation>quorum mantenuto</translation>
+    </message>
+    <message>
+        <source>no quorum for %1</source>
+        <translation>senza quorum per %1</translation>
+    </message>
+    <message>
+        <source>answered throughout</source>
+        <translation>ha sempre risposto</translation>
+    </message>
+    <message>
+        <source>did not answer for %1</source>
+        <translation>non ha risposto per %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Addresses: all %n machine(s) came back with theirs, which are static. With new DHCP leases, etcd&apos;s members would have lost each other.</source>
+        <translation>
+            <numerusform>Indirizzi: %n macchina è tornata con il suo, che è statico. Con nuovi lease DHCP, i membri di etcd si sarebbero persi di vista.</numerusform>
+            <numerusform>Indirizzi: tutte le %n macchine sono tornate con i loro, che sono statici. Con nuovi lease DHCP, i membri di etcd si sarebbero persi di vista.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Addresses: these depend on DHCP, or did not come back with theirs: %1</source>
+        <translation>Indirizzi: queste dipendono dal DHCP, o non sono tornate con il loro: %1</translation>
+    </message>
+    <message>
+        <source>etcd members</source>
+        <translation>Membri di etcd</translation>
+    </message>
+    <message>
+        <source>Machines ready</source>
+        <translation>Macchine pronte</translation>
+    </message>
+    <message>
+        <source>Longhorn replicas</source>
+        <translation>Repliche di Longhorn</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>how many are up</comment>
+        <translation>%1 su %2</translation>
+    </message>
+    <message>
+        <source>%1, quorum</source>
+        <translation>%1, quorum</translation>
+    </message>
+    <message>
+        <source>%1, no quorum</source>
+        <translation>%1, senza quorum</translation>
+    </message>
+    <message>
+        <source>%1, answers</source>
+        <translation>%1, risponde</translation>
+    </message>
+    <message>
+        <source>%1, no answer</source>
+        <translation>%1, non risponde</translation>
+    </message>
+    <message>
+        <source>%1 without power for %2</source>
+        <translation>%1 senza corrente per %2</translation>
+    </message>
+    <message>
+        <source>%1 crashed and off for %2</source>
+        <translation>%1 in crash e spenta per %2</translation>
+    </message>
+    <message>
+        <source>The system disk of %1 full for %2</source>
+        <translation>Il disco di sistema di %1 pieno per %2</translation>
+    </message>
+    <message>
+        <source>Every host rebooted, as when DHCP hands out new addresses</source>
+        <translation>Tutti gli host riavviati, come quando il DHCP assegna nuovi indirizzi</translation>
+    </message>
+    <message>
+        <source>Health: named it after %1.</source>
+        <translation>Salute: lo ha segnalato dopo %1.</translation>
+    </message>
+    <message>
+        <source>Health: named nothing new.</source>
+        <translation>Salute: non ha segnalato nulla di nuovo.</translation>
+    </message>
+    <message>
+        <source>End: everything was up %1 after the start, by the lab&apos;s clock.</source>
+        <translation>Fine: tutto era attivo %1 dopo l&apos;inizio, secondo l&apos;orologio del lab.</translation>
+    </message>
+    <message>
+        <source>End: not everything was up %1 after the start; see Health.</source>
+        <translation>Fine: non tutto era attivo %1 dopo l&apos;inizio; vedi Salute.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No machine is created, changed or destroyed; %n other step(s)</source>
+        <translation>
+            <numerusform>Nessuna macchina viene creata, modificata o distrutta; %n altro passo</numerusform>
+            <numerusform>Nessuna macchina viene creata, modificata o distrutta; %n altri passi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Machines: %1.</source>
+        <translation>Macchine: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to create</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n da creare</numerusform>
+            <numerusform>%n da creare</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to change</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n da modificare</numerusform>
+            <numerusform>%n da modificare</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to destroy</source>
+        <comment>machines</comment>
+        <translation>
+            <numerusform>%n da distruggere</numerusform>
+            <numerusform>%n da distruggere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>none is created or destroyed; those that exist are brought up</source>
+        <translation>nessuna viene creata o distrutta; quelle esistenti vengono avviate</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>nessuna modifica</translation>
+    </message>
+    <message>
+        <source>Services: %1.</source>
+        <translation>Servizi: %1.</translation>
+    </message>
+    <message>
+        <source>all stop with the machines</source>
+        <translation>si fermano tutti con le macchine</translation>
+    </message>
+    <message>
+        <source>Flux is installed or upgraded</source>
+        <translation>Flux viene installato o aggiornato</translation>
+    </message>
+    <message>
+        <source>Flux is connected to its repository</source>
+        <translation>Flux viene collegato al suo repository</translation>
+    </message>
+    <message>
+        <source>Flux reconciles %1</source>
+        <translation>Flux riconcilia %1</translation>
+    </message>
+    <message>
+        <source>Longhorn is uninstalled</source>
+        <translation>Longhorn viene disinstallato</translation>
+    </message>
+    <message>
+        <source>what is deleted in Git is pruned</source>
+        <translation>ciò che è eliminato in Git viene rimosso (prune)</translation>
+    </message>
+    <message>
+        <source>Flux applies what changes in Git</source>
+        <translation>Flux applica ciò che cambia in Git</translation>
+    </message>
+    <message>
+        <source>Git: %1.</source>
+        <translation>Git: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s) change in the workloads repository</source>
+        <translation>
+            <numerusform>%n file cambia nel repository dei workload</numerusform>
+            <numerusform>%n file cambiano nel repository dei workload</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the infrastructure repository gets the castle&apos;s files, secrets encrypted</source>
+        <translation>il repository dell&apos;infrastruttura riceve i file del castello, con i segreti cifrati</translation>
+    </message>
+    <message>
+        <source>Data: %1.</source>
+        <translation>Dati: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>the disks of %n machine(s) are deleted for good</source>
+        <translation>
+            <numerusform>i dischi di %n macchina vengono eliminati per sempre</numerusform>
+            <numerusform>i dischi di %n macchine vengono eliminati per sempre</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>every Longhorn volume is deleted</source>
+        <translation>ogni volume di Longhorn viene eliminato</translation>
+    </message>
+    <message>
+        <source>a chart that is removed may delete its claims</source>
+        <translation>un chart rimosso può eliminare i suoi claim</translation>
+    </message>
+    <message>
+        <source>no disk or volume is deleted</source>
+        <translation>nessun disco o volume viene eliminato</translation>
+    </message>
+    <message>
+        <source>the lab&apos;s stand-in for %1 gets: %2</source>
+        <translation>il sostituto di %1 nel lab riceve: %2</translation>
+    </message>
+    <message>
+        <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: in the window&apos;s Settings, or with --keys file:PATH</source>
+        <translation>il portachiavi di sistema non è utilizzabile; accedi a un desktop con un portachiavi attivo (gnome-keyring, KWallet), oppure tieni i segreti in un file con passphrase: nelle Impostazioni della finestra, o con --keys file:PERCORSO</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>machines of a group: on this host, and in all</comment>
+        <translation>%1 su %2</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <comment>state of a machine</comment>
+        <translation>degradata</translation>
+    </message>
+    <message>
+        <source>suspended</source>
+        <comment>state of a machine</comment>
+        <translation>sospesa</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>state of a machine</comment>
+        <translation>sconosciuto</translation>
+    </message>
+    <message>
+        <source>the command&apos;s output could not be written, and is incomplete; is the disk full?</source>
+        <translation>non è stato possibile scrivere l&apos;output del comando, che è incompleto; il disco è pieno?</translation>
+    </message>
+    <message>
+        <source>No deploy from this computer is there to compare with. After a deploy, this shows what has changed since.</source>
+        <translation>Non c&apos;è un deploy fatto da questo computer con cui confrontare. Dopo un deploy, qui compare ciò che è cambiato da allora.</translation>
+    </message>
+    <message>
+        <source>A drill begins with everything up; see Health for what is not.</source>
+        <translation>Un&apos;esercitazione comincia con tutto attivo; vedi in Salute che cosa non lo è.</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Lingua</translation>
+    </message>
+    <message>
+        <source>Key store</source>
+        <translation>Archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>Speed of the lab</source>
+        <translation>Velocità del lab</translation>
+    </message>
+    <message>
+        <source>Autosave</source>
+        <translation>Salvataggio automatico</translation>
+    </message>
+    <message>
+        <source>Mouse wheel</source>
+        <translation>Rotella del mouse</translation>
+    </message>
+    <message>
+        <source>Settings: %1</source>
+        <translation>Impostazioni: %1</translation>
+    </message>
+    <message>
+        <source>Add: %1</source>
+        <translation>Aggiungi: %1</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Log di %1</translation>
+    </message>
+    <message>
+        <source>Drills run in the lab only</source>
+        <translation>Le esercitazioni si svolgono solo nel lab</translation>
+    </message>
+    <message>
+        <source>Cut the &amp;power</source>
+        <translation>Togli la c&amp;orrente</translation>
+    </message>
+    <message>
+        <source>A drill in the lab: the selected host, or the first one, loses its power for a while</source>
+        <translation>Un&apos;esercitazione nel lab: l&apos;host selezionato, o il primo, resta per un po&apos; senza corrente</translation>
+    </message>
+    <message>
+        <source>Cras&amp;h</source>
+        <translation>Cras&amp;h</translation>
+    </message>
+    <message>
+        <source>A drill in the lab: the selected machine, or the first one, goes off and is started later</source>
+        <translation>Un&apos;esercitazione nel lab: la macchina selezionata, o la prima, si spegne e viene avviata più tardi</translation>
+    </message>
+    <message>
+        <source>F&amp;ill the disk</source>
+        <translation>Ri&amp;empi il disco</translation>
+    </message>
+    <message>
+        <source>A drill in the lab: the system disk of the selected machine, or the first one, is full for a while</source>
+        <translation>Un&apos;esercitazione nel lab: il disco di sistema della macchina selezionata, o della prima, resta pieno per un po&apos;</translation>
+    </message>
+    <message>
+        <source>Renu&amp;mber by DHCP</source>
+        <translation>Rinu&amp;mera via DHCP</translation>
+    </message>
+    <message>
+        <source>A drill in the lab: every host reboots, which gives machines without a static address a new one</source>
+        <translation>Un&apos;esercitazione nel lab: ogni host si riavvia, e le macchine senza indirizzo statico ne ricevono uno nuovo</translation>
     </message>
 </context>
 <context>
@@ -12205,7 +12674,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
 <context>
     <name>castello::ThemeCommands</name>
     <message>
-        <source>Theme as the &amp;system</source>
+        <source>&amp;System theme</source>
         <translation>Tema del &amp;sistema</translation>
     </message>
     <message>
@@ -12233,11 +12702,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <name>castello::Tls</name>
     <message>
         <source>The private key cannot be read; give an unencrypted PEM key (RSA, EC or Ed25519).</source>
-        <translation>La chiave privata non si può leggere; indicare una chiave PEM non cifrata (RSA, EC o Ed25519).</translation>
+        <translation>La chiave privata non si può leggere; indica una chiave PEM non cifrata (RSA, EC o Ed25519).</translation>
     </message>
     <message>
         <source>The certificate cannot be read; give it as PEM.</source>
-        <translation>Il certificato non si può leggere; indicarlo in formato PEM.</translation>
+        <translation>Il certificato non si può leggere; indicalo in formato PEM.</translation>
     </message>
     <message>
         <source>The look at %1 was cancelled.</source>
@@ -12290,8 +12759,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
 <context>
     <name>castello::UsagePanel</name>
     <message>
-        <source>What machines, pods and claims use is shown here, a day back.</source>
-        <translation>Qui si vede ciò che usano macchine, pod e claim, fino a un giorno fa.</translation>
+        <source>Shows the last day&apos;s usage of machines, pods and claims.</source>
+        <translation>Mostra l&apos;utilizzo di macchine, pod e claim nell&apos;ultimo giorno.</translation>
     </message>
     <message>
         <source>Filter by name</source>
@@ -12350,7 +12819,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <name>castello::Validate</name>
     <message>
         <source>Nothing in Proxmox can be called “%1”; write the name as Proxmox shows it</source>
-        <translation>In Proxmox nulla può chiamarsi “%1”; scrivere il nome come lo mostra Proxmox</translation>
+        <translation>In Proxmox nulla può chiamarsi “%1”; scrivi il nome come lo mostra Proxmox</translation>
     </message>
 </context>
 <context>
@@ -12361,33 +12830,33 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Commands that &amp;give the missing rights</source>
-        <translation>Comandi che &amp;danno i diritti mancanti</translation>
+        <translation>Comandi che &amp;danno i permessi mancanti</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Verificare di nuov&amp;o</translation>
+        <translation>Verifica di nuov&amp;o</translation>
     </message>
     <message>
         <source>Proxmox VE %1 has what a deploy needs, and the token has the rights.</source>
-        <translation>Proxmox VE %1 ha quello che serve a un deploy, e il token ha i diritti.</translation>
+        <translation>Proxmox VE %1 ha quello che serve a un deploy, e il token ha i permessi.</translation>
     </message>
     <message numerus="yes">
-        <source>A deploy would fail on %n thing(s); the castle can be drawn meanwhile.</source>
+        <source>A deploy would fail on %n check(s); you can still edit the castle.</source>
         <translation>
-            <numerusform>Un deploy fallirebbe per una cosa; intanto il castello si può disegnare.</numerusform>
-            <numerusform>Un deploy fallirebbe per %n cose; intanto il castello si può disegnare.</numerusform>
+            <numerusform>Un deploy fallirebbe per %n controllo; intanto puoi modificare il castello.</numerusform>
+            <numerusform>Un deploy fallirebbe per %n controlli; intanto puoi modificare il castello.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>A deploy would work, with %n doubt(s).</source>
+        <source>A deploy would work, with %n warning(s).</source>
         <translation>
-            <numerusform>Un deploy funzionerebbe, con un dubbio.</numerusform>
-            <numerusform>Un deploy funzionerebbe, con %n dubbi.</numerusform>
+            <numerusform>Un deploy funzionerebbe, con %n avviso.</numerusform>
+            <numerusform>Un deploy funzionerebbe, con %n avvisi.</numerusform>
         </translation>
     </message>
     <message>
         <source>Run these as root in a shell of a host, then check again. They may be run twice.</source>
-        <translation>Da eseguire come root in una shell di un host; poi verificare di nuovo. Si possono eseguire due volte.</translation>
+        <translation>Da eseguire come root in una shell di un host; poi verifica di nuovo. Si possono eseguire due volte.</translation>
     </message>
 </context>
 <context>
@@ -12402,7 +12871,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>VM %1 is gone; plan again</source>
-        <translation>la VM %1 non c&apos;è più; rifare il piano</translation>
+        <translation>la VM %1 non c&apos;è più; rifai il piano</translation>
     </message>
 </context>
 <context>
@@ -12413,11 +12882,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Draw a Kubernetes cluster, see what it means, deploy it.</source>
-        <translation>Disegnare un cluster Kubernetes, vedere che cosa comporta, eseguirne il deploy.</translation>
+        <translation>Disegna un cluster Kubernetes, guarda che cosa comporta, fai il deploy.</translation>
     </message>
     <message>
         <source>New here? Rehearse the sample: six machines come up in a simulated data centre on this computer. Nothing leaves it, and no account is needed.</source>
-        <translation>È la prima volta? Provare l&apos;esempio: sei macchine si avviano in un data center simulato su questo computer. Nulla ne esce e non serve alcun account.</translation>
+        <translation>È la prima volta? Prova l&apos;esempio: sei macchine si avviano in un data center simulato su questo computer. Nulla ne esce e non serve alcun account.</translation>
     </message>
     <message>
         <source>&amp;New castle</source>
@@ -12505,7 +12974,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Shows the next problem, and its item on the canvas</source>
-        <translation>Mostra il problema successivo e il suo elemento sull&apos;area di disegno</translation>
+        <translation>Mostra il problema successivo e il suo elemento sul canvas</translation>
     </message>
     <message>
         <source>Problems (%1)</source>
@@ -12535,34 +13004,46 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>Usage</source>
         <translation>Utilizzo</translation>
     </message>
+    <message>
+        <source>Drills</source>
+        <translation>Esercitazioni</translation>
+    </message>
+    <message>
+        <source>Open or fold the &amp;bottom panels</source>
+        <translation>Apri o ripiega i pannelli in &amp;basso</translation>
+    </message>
+    <message>
+        <source>Folds the panels below the canvas to their tabs, or opens them again</source>
+        <translation>Ripiega sulle loro schede i pannelli sotto il canvas, o li riapre</translation>
+    </message>
 </context>
 <context>
     <name>castello::YamlSchema</name>
     <message>
         <source>“%1” is not what its tag !!%2 says; correct one of them</source>
-        <translation>“%1” non è ciò che dice il suo tag !!%2; correggere uno dei due</translation>
+        <translation>“%1” non è ciò che dice il suo tag !!%2; correggi uno dei due</translation>
     </message>
     <message>
         <source>The tag “%1” is not known here; remove it</source>
-        <translation>Il tag “%1” qui non è noto; eliminarlo</translation>
+        <translation>Il tag “%1” qui non è noto; eliminalo</translation>
     </message>
 </context>
 <context>
     <name>castello::cli</name>
     <message>
         <source>%1 exists; name a file that does not</source>
-        <translation>%1 esiste; indicare un file che non esiste</translation>
+        <translation>%1 esiste; indica un file che non esiste</translation>
     </message>
     <message>
         <source>Wrote %1 with the identity %2. Change addresses, hosts and storages to yours, then: castello validate %1</source>
-        <translation>Scritto %1 con l&apos;identità %2. Adattare indirizzi, host e storage ai propri, poi: castello validate %1</translation>
+        <translation>Scritto %1 con l&apos;identità %2. Adatta indirizzi, host e storage ai tuoi, poi: castello validate %1</translation>
     </message>
     <message>
         <source>The files of %1 lie in %2; secret ones are encrypted for its operators.</source>
         <translation>I file di %1 si trovano in %2; quelli segreti sono cifrati per i suoi operatori.</translation>
     </message>
     <message>
-        <source>Rehearsal of %1: simulated machines behind the real protocols, %2 times faster than life. Nothing leaves this computer.</source>
+        <source>Rehearsal of %1: simulated machines behind the real protocols, at %2 times real time. Nothing leaves this computer.</source>
         <translation>Prova di %1: macchine simulate dietro i protocolli reali, %2 volte più veloci del reale. Nulla lascia questo computer.</translation>
     </message>
     <message>
@@ -12570,8 +13051,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Da provare: castello plan %1 --provider lab; castello destroy %1 --provider lab; castello lab stop</translation>
     </message>
     <message>
-        <source>%1 is in order.</source>
-        <translation>%1 è in ordine.</translation>
+        <source>%1 is valid.</source>
+        <translation>%1 è valido.</translation>
     </message>
     <message>
         <source>error</source>
@@ -12590,12 +13071,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
 Stopping; what runs is brought to a safe point. Press again to end at once.
 </source>
         <translation>
-Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Premere di nuovo per terminare subito.
+Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Premi di nuovo per terminare subito.
 </translation>
     </message>
     <message>
         <source>nobody is there to ask; nothing was done. Add --yes to go ahead</source>
-        <translation>non c&apos;è nessuno a cui chiedere; non è stato fatto nulla. Aggiungere --yes per procedere</translation>
+        <translation>non c&apos;è nessuno a cui chiedere; non è stato fatto nulla. Aggiungi --yes per procedere</translation>
     </message>
     <message>
         <source>nothing was done</source>

@@ -9,6 +9,7 @@
 #include "model/base/text.h"
 #include "model/plan/diagnosis.h"
 #include "model/plan/planjson.h"
+#include "model/plan/plansummary.h"
 
 #include <QJsonArray>
 
@@ -28,9 +29,9 @@ Result<void> askConsent(
     }
     if (given.plan && !staysWithin(plan, *given.plan)) {
         return failure(ErrorCode::Conflict,
-            Text::tr("the castle or the world is not as it was when the plan was made, and more "
-                     "would have to be done; nothing was done. Look at what is planned now, and "
-                     "make the plan again"));
+            Text::tr(
+                "the castle or the cluster has changed since the plan was made, and more would "
+                "have to be done; nothing was done. Review what is planned now, and plan again"));
     }
     if (given.toAnything || given.plan) {
         return {};
@@ -62,20 +63,20 @@ int reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &c
         }
     }
     console.note(outcome.wasCancelled
-            ? Text::tr("Stopped: %1 steps done, %2 remain. Run the same command again to go on.")
+            ? Text::tr("Stopped: %1 steps done, %2 remain. Run the same command again to resume.")
                   .arg(outcome.succeeded)
                   .arg(outcome.notDone.size())
-            : Text::tr(
-                  "Not finished: %1 steps done, %2 remain. Mend the cause and run the same command "
-                  "again to go on.")
+            : Text::tr("Not finished: %1 steps done, %2 remain. Fix the cause and run the same "
+                       "command again to resume.")
                   .arg(outcome.succeeded)
                   .arg(outcome.notDone.size()));
     return 1;
 }
 
-Async<int> verify(SitePointer site, Plan done, const Console *console, std::stop_token stop)
+Async<int> verify(
+    SitePointer site, Plan done, Journal *journal, const Console *console, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(found, verifyRun(site, done, stop));
+    CASTELLO_CO_TRY(found, verifyAndNote(site, done, journal, stop));
     for (const QString &leftover : found.leftovers) {
         console->note(Text::tr("left over: %1").arg(leftover));
     }
@@ -86,8 +87,8 @@ Async<int> verify(SitePointer site, Plan done, const Console *console, std::stop
         co_return failure(ErrorCode::Unexpected, found.objection);
     }
     console->print(done.purpose == Plan::Purpose::Deploy
-            ? Text::tr("Done: %1 machines are as the castle says. “castello kubeconfig FILE%2” "
-                       "prints what kubectl needs.")
+            ? Text::tr("Done: all %1 machines are ready. “castello kubeconfig FILE%2” prints what "
+                       "kubectl needs.")
                   .arg(found.now.plan.machines.size())
                   .arg(site->isLab ? u" --provider lab"_s : QString())
             : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "
@@ -114,6 +115,7 @@ Async<int> runSite(SitePointer site,
         console->printJson(planToJson(planned.plan));
         co_return 0;
     }
+    console->print(summarySentences(planned.plan, site->castle).join(u'\n'));
     if (const auto consent = askConsent(*site, planned.plan, given, *console); !consent) {
         co_return std::unexpected(consent.error());
     }
@@ -124,7 +126,8 @@ Async<int> runSite(SitePointer site,
     if (!outcome.isComplete()) {
         co_return reportFailures(outcome, planned.plan, *console);
     }
-    CASTELLO_CO_TRY(code, verify(planned.cluster->site, planned.plan, console, stop));
+    CASTELLO_CO_TRY(
+        code, verify(planned.cluster->site, planned.plan, journal->get(), console, stop));
     co_return code;
 }
 

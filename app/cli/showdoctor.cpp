@@ -40,7 +40,7 @@ QJsonArray showForecasts(const Console &console, const FluxExamination &found)
 {
     if (!found.forecasts.isEmpty()) {
         console.print(
-            Text::tr("On a new cluster these answer about so long after Flux has started:"));
+            Text::tr("On a new cluster, estimated time from Flux's start until these answer:"));
     }
     QJsonArray shown;
     for (const FluxForecast &forecast : found.forecasts) {

@@ -94,7 +94,7 @@ void showFlux(const Console &console, const QList<Step> &steps)
     }
     parts.removeDuplicates();
     if (!parts.isEmpty()) {
-        console.print(Text::tr("  Flux brings about: %1").arg(parts.join(u", "_s)));
+        console.print(Text::tr("  Flux reconciles: %1").arg(parts.join(u", "_s)));
     }
 }
 

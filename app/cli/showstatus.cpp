@@ -124,7 +124,7 @@ QString lineOf(const Row &row)
         remarks.append(Text::tr("etcd"));
     }
     if (!row.isWanted) {
-        remarks.append(Text::tr("the castle does not ask for it"));
+        remarks.append(Text::tr("not in the castle"));
     }
     return u"%1 %2 %3 %4 %5"_s.arg(row.name, -16)
         .arg(row.address, -16)
@@ -204,7 +204,7 @@ void showStatus(const Console &console, const Cluster &cluster)
     }
     const auto end = endOfLife(site, ownership);
     if (end) {
-        console.print(Text::tr("  is to live until %1")
+        console.print(Text::tr("  expires on %1")
                 .arg(QLocale().toString(end->toLocalTime(), QLocale::ShortFormat)));
     }
     QJsonArray disputed;

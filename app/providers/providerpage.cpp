@@ -55,8 +55,7 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path, Provi
     }
     if (workspace.run.place() == Place::Lab) {
         return failure(ErrorCode::NotFound,
-            Text::tr("The lab has no web interface; choose the castle's own providers as the "
-                     "place"));
+            Text::tr("The lab has no web interface; switch to the castle's own providers"));
     }
     const Castle &castle = workspace.session.castle();
     if (kind == ItemKind::Host) {

@@ -4,6 +4,7 @@ target_sources(castello_window PRIVATE
     codeprompt.cpp
     consentdialog.cpp
     deployedsnapshot.cpp
+    drilljob.cpp
     enginejobs.cpp
     enginethread.cpp
     eventbatch.cpp

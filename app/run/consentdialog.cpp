@@ -3,6 +3,7 @@
 #include "app/run/consentdialog.h"
 
 #include "app/widgets/duration.h"
+#include "model/plan/plansummary.h"
 #include "model/plan/plantime.h"
 #include "model/providers/providerkind.h"
 #include "qml/theme/theme.h"
@@ -40,7 +41,7 @@ QLabel *addLabel(QVBoxLayout *column, const QString &text, const QString &role =
 } // namespace
 
 ConsentDialog::ConsentDialog(
-    const Plan &plan, Place place, double clockFactor, const QString &where, QWidget *parent)
+    const Plan &plan, const Castle &castle, Place place, double clockFactor, QWidget *parent)
     : QDialog(parent)
     , m_plan(plan)
     , m_place(place)
@@ -53,9 +54,11 @@ ConsentDialog::ConsentDialog(
     m_column->setContentsMargins(
         2 * theme.wideGap(), 2 * theme.wideGap(), 2 * theme.wideGap(), theme.wideGap());
     m_column->setSpacing(theme.wideGap());
-    addHead(where, clockFactor);
+    addHead(castle, clockFactor);
     if (losesData()) {
         addLosses();
+    }
+    if (losesData() && place != Place::Lab) {
         addNameField();
     }
     addButtons();
@@ -63,11 +66,14 @@ ConsentDialog::ConsentDialog(
     setMinimumHeight(m_column->totalHeightForWidth(kWidth));
 }
 
-void ConsentDialog::addHead(const QString &where, double clockFactor)
+void ConsentDialog::addHead(const Castle &castle, double clockFactor)
 {
     const QString name = m_plan.castleName;
     setWindowTitle(isDestroy() ? tr("Destroy %1?").arg(name) : tr("Deploy %1?").arg(name));
-    addLabel(m_column, summaryText(m_plan), u"title"_s)->setObjectName(u"consentSum"_s);
+    addLabel(m_column, windowTitle(), u"title"_s);
+    addLabel(m_column, summarySentences(m_plan, castle).join(u'\n'))
+        ->setObjectName(u"consentSum"_s);
+    const QString where = placeText(castle, m_place);
     const QString time = expectedText(remainingTime(m_plan), clockFactor);
     addLabel(m_column,
         isDestroy() ? tr("In %1. It takes about %2.").arg(where, time)
@@ -76,7 +82,7 @@ void ConsentDialog::addHead(const QString &where, double clockFactor)
         u"muted"_s)
         ->setObjectName(u"consentPlace"_s);
     for (const QString &note : std::as_const(m_plan.notes)) {
-        addLabel(m_column, note);
+        addLabel(m_column, note.left(1).toUpper() + note.mid(1), u"muted"_s);
     }
 }
 
@@ -106,13 +112,13 @@ void ConsentDialog::addLosses()
     list->setFixedHeight(std::min(rows + 2 * list->frameWidth(), most));
     addLabel(m_column,
         m_place == Place::Lab
-            ? tr("These machines and everything on them go for good. They are simulated ones.")
-            : tr("These machines and everything on them go for good. Nothing brings the data "
-                 "back."));
+            ? tr("These simulated machines and everything on them are permanently deleted.")
+            : tr("These machines and everything on them are permanently deleted. The data cannot "
+                 "be recovered."));
     m_column->addWidget(list);
     if (isDestroy()) {
         addLabel(m_column,
-            tr("The drawing, the secrets and what is in Git stay: the castle can rise again."),
+            tr("The drawing, the secrets and what is in Git stay: you can deploy again."),
             u"muted"_s);
     }
 }
@@ -122,8 +128,8 @@ void ConsentDialog::addNameField()
     m_name = new QLineEdit;
     m_name->setObjectName(u"consentName"_s);
     m_name->setPlaceholderText(m_plan.castleName);
-    auto *label = addLabel(
-        m_column, tr("Type the castle's &name, %1, to go ahead:").arg(m_plan.castleName));
+    auto *label
+        = addLabel(m_column, tr("Type the castle's &name, %1, to confirm:").arg(m_plan.castleName));
     label->setTextFormat(Qt::AutoText); // for the mnemonic
     label->setBuddy(m_name);
     m_name->setAccessibleName(tr("Name of the castle"));
@@ -160,8 +166,8 @@ void ConsentDialog::followName()
 QString placeText(const Castle &castle, Place place)
 {
     if (place == Place::Lab) {
-        return QCoreApplication::translate(
-            "castello::ConsentDialog", "the lab: a rehearsal on this computer");
+        return QCoreApplication::translate("castello::ConsentDialog",
+            "the lab: machines and Git are simulated, and nothing leaves this computer");
     }
     QStringList texts;
     for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {

@@ -12,22 +12,22 @@ class QVBoxLayout;
 
 namespace castello {
 
-/// Asks a person whether a plan shall be carried out. What takes data away lists it and wants the
-/// castle's name typed; Cancel is the default. Use open(); accepted() is the consent.
+/// Asks a person whether a plan shall be carried out. What takes data away lists it and, but in the
+/// lab, wants the castle's name typed; Cancel is the default. Use open(); accepted() is the
+/// consent.
 class ConsentDialog : public QDialog
 {
     Q_OBJECT
 public:
-    /// `clockFactor`: see RunController. `where` says in words where the plan is carried out: see
-    /// placeText.
+    /// `clockFactor`: see RunController.
     ConsentDialog(const Plan &plan,
+        const Castle &castle,
         Place place,
         double clockFactor,
-        const QString &where,
         QWidget *parent = nullptr);
 
 private:
-    void addHead(const QString &where, double clockFactor);
+    void addHead(const Castle &castle, double clockFactor);
     void addLosses();
     void addNameField();
     void addButtons();
@@ -42,7 +42,7 @@ private:
     QPushButton *m_go = nullptr;
 };
 
-/// Translated: “the lab: a rehearsal on this computer”, “home (https://192.168.1.10:8006)”.
+/// Translated: “the lab: …”, “home (https://192.168.1.10:8006)”.
 [[nodiscard]] QString placeText(const Castle &castle, Place place);
 
 } // namespace castello

@@ -217,7 +217,7 @@ Async<RunResult> runJob(JobSite job,
         co_return result;
     }
     listener.onVerifying();
-    auto verification = co_await verifyRun(again.cluster->site, plan, stop);
+    auto verification = co_await verifyAndNote(again.cluster->site, plan, journal->get(), stop);
     if (!verification) {
         result.notVerified = verification.error();
         co_return result;

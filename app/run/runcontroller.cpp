@@ -147,6 +147,11 @@ void RunController::setWatched(bool isWatched)
     d->isWatched = isWatched;
 }
 
+bool RunController::waitsForValidCastle() const
+{
+    return d->waitsForValidCastle;
+}
+
 Result<JobSite> RunController::livingSite()
 {
     return d->jobSite(Plan::Purpose::Destroy); // which asks least of the castle
@@ -234,6 +239,7 @@ bool RunController::steerFlux(FluxOrder order, const QString &part, const FluxHa
 
 void RunController::refresh()
 {
+    d->isLookAgainWanted = d->activity == Activity::Observing;
     if (d->activity == Activity::Idle) {
         d->look();
     }
@@ -242,28 +248,28 @@ void RunController::refresh()
 void RunController::makePlan(Plan::Purpose purpose)
 {
     if (!isBusy()) {
-        d->plan(purpose, false);
+        d->plan(purpose, Private::Then::Show);
     }
 }
 
 void RunController::deploy()
 {
     if (!isBusy()) {
-        d->plan(Plan::Purpose::Deploy, true);
+        d->plan(Plan::Purpose::Deploy, Private::Then::Ask);
     }
 }
 
 void RunController::destroy()
 {
     if (!isBusy()) {
-        d->plan(Plan::Purpose::Destroy, true);
+        d->plan(Plan::Purpose::Destroy, Private::Then::Ask);
     }
 }
 
 void RunController::resume()
 {
     if (d->unfinished && !isBusy()) {
-        d->plan(*d->unfinished, true);
+        d->plan(*d->unfinished, Private::Then::Ask);
     }
 }
 
@@ -277,7 +283,14 @@ void RunController::carryOut()
 void RunController::resetLab()
 {
     if (!isBusy() && d->place == Place::Lab) {
-        d->resetLab();
+        d->resetLab(false);
+    }
+}
+
+void RunController::replaceRehearsal()
+{
+    if (!isBusy() && d->place == Place::Lab) {
+        d->resetLab(true);
     }
 }
 

@@ -66,6 +66,8 @@ public:
     void setActive(bool isActive);
     /// Whether somebody else watches the world, and calls refresh() when it changes.
     void setWatched(bool isWatched);
+    /// Whether it has not looked at the world because the castle has errors.
+    [[nodiscard]] bool waitsForValidCastle() const;
     /// The open castle at this place, for what is done beside the jobs. Errors: why it cannot be
     /// used.
     [[nodiscard]] Result<JobSite> livingSite();
@@ -112,6 +114,8 @@ public Q_SLOTS:
     void answerCode(const std::optional<castello::Secret> &code);
     /// Takes every machine out of the lab, whichever castle's. Only while the place is the lab.
     void resetLab();
+    /// The same, then deploys there without asking again.
+    void replaceRehearsal();
     /// What has begun is let finish; only while a run is on.
     void setPaused(bool isPaused);
     void cancel(); ///< answers at once; the run ends within a second
@@ -127,6 +131,8 @@ Q_SIGNALS:
     void consentWanted(const castello::Plan &plan);
     void runStarted(const castello::Plan &plan);
     void runEnded(const castello::RunReport &report);
+    /// Instead of failed(): deploy() found this castle's addresses taken in the lab.
+    void labOccupied();
     void labReset(); ///< after resetLab(): nothing is in the lab any more
     /// The key file is locked; the job waits for answerPassphrase().
     void passphraseWanted();

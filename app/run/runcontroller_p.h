@@ -14,6 +14,9 @@ namespace castello {
 class RunController::Private
 {
 public:
+    /// What becomes of a plan once it is made.
+    enum class Then { Show, Ask, RunInLab };
+
     Private(RunController *controller, DocumentSession *openSession, LiveState *liveState);
 
     void setActivity(Activity next);
@@ -34,11 +37,11 @@ public:
     /// With what was seen before only the differences are read.
     void look(const std::optional<WorldView> &before = {});
     void looked(const Result<std::optional<WorldView>> &seen);
-    void plan(Plan::Purpose purpose, bool asksConsent);
+    void plan(Plan::Purpose purpose, Then then);
     void run();
-    void resetLab();
+    void resetLab(bool deploysThen);
     void failToPlan(const Error &error, const QList<Diagnostic> &findings = {});
-    void planned(const Result<PlanResult> &result, const JobSite &site, bool asksConsent);
+    void planned(const Result<PlanResult> &result, const JobSite &site, Then then);
     void ranTo(const Result<RunResult> &result, const Plan &plan, const JobSite &site);
     void showEnd(const Result<RunResult> &result, const Plan &plan, const JobSite &site);
     void show(const PlanResult &now, const Castle &castle);
@@ -57,12 +60,15 @@ public:
     QString reported; ///< the same of what runEnded() last told about
     std::optional<Plan::Purpose> unfinished; ///< what the run was for that did not end
     Castle plannedCastle; ///< what the plan in the live state was made for
+    QByteArray runText; ///< of the castle when the last run began
 
     Activity activity = Activity::Idle;
     std::stop_source stop; ///< of the job that is on
     std::shared_ptr<RunHold> hold; ///< of the run that is on; used in the engine's thread only
     bool isPaused = false; ///< the same, as it is known here
     bool isWatched = false;
+    bool isLookAgainWanted = false; ///< the one that is on may have come too early
+    bool waitsForValidCastle = false; ///< to look
     std::stop_source stopReveal; ///< of what is asked beside the jobs
     std::function<void()> waiting; ///< a job that begins when the look has ended
     QuietLook quietLook;

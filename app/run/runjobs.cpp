@@ -60,6 +60,10 @@ void RunController::Private::followDocument()
     } else if (castle != plannedCastle || !session->isReadable()) {
         live->outdatePlan();
     }
+    if (waitsForValidCastle && session->isReadable() && !hasErrors(session->diagnostics())) {
+        waitsForValidCastle = false;
+        QMetaObject::invokeMethod(q, &RunController::refresh, Qt::QueuedConnection);
+    }
 }
 
 bool RunController::Private::isOpen(const JobSite &site) const
@@ -139,9 +143,10 @@ void RunController::Private::requestStop()
 
 void RunController::Private::look(const std::optional<WorldView> &before)
 {
-    if (!session->isReadable() || hasErrors(session->diagnostics())
-        || !q->obstacleAt(place).isEmpty()) {
-        return; // a quiet look does not complain
+    waitsForValidCastle = !session->isReadable() || hasErrors(session->diagnostics());
+    if (waitsForValidCastle || !q->obstacleAt(place).isEmpty()) { // a quiet look does not complain
+        Q_EMIT q->looked(Error {ErrorCode::Cancelled, {}, {}, {}});
+        return;
     }
     const auto site = jobSite();
     if (!site) {
@@ -157,7 +162,7 @@ void RunController::Private::look(const std::optional<WorldView> &before)
                     Q_EMIT q->looked(seen ? std::nullopt : std::optional(seen.error()));
                 }
                 jobIsOver();
-                if (asked != identity) {
+                if (asked != identity || (seen && isLookAgainWanted)) {
                     q->refresh(); // which had to wait for this one
                 }
             });
@@ -187,9 +192,10 @@ void RunController::Private::looked(const Result<std::optional<WorldView>> &seen
     quietLook.next();
 }
 
-void RunController::Private::plan(Plan::Purpose purpose, bool asksConsent)
+void RunController::Private::plan(Plan::Purpose purpose, Then then)
 {
-    if (asksConsent && live->plan() && live->isPlanCurrent() && live->plan()->purpose == purpose) {
+    if (then == Then::Ask && live->plan() && live->isPlanCurrent()
+        && live->plan()->purpose == purpose) {
         askConsent(*live->plan());
         return;
     }
@@ -199,13 +205,13 @@ void RunController::Private::plan(Plan::Purpose purpose, bool asksConsent)
         return;
     }
     live->setPlanFailure({});
-    begin(Activity::Planning, [this, site = *site, purpose, asksConsent] {
+    begin(Activity::Planning, [this, site = *site, purpose, then] {
         engine.start<PlanResult>(
             [site, purpose, token = stop.get_token()] { return planJob(site, purpose, token); },
             q,
-            [this, site, asksConsent](const Result<PlanResult> &result) {
+            [this, site, then](const Result<PlanResult> &result) {
                 jobIsOver();
-                planned(result, site, asksConsent);
+                planned(result, site, then);
             });
     });
 }
@@ -219,14 +225,17 @@ void RunController::Private::failToPlan(const Error &error, const QList<Diagnost
 }
 
 void RunController::Private::planned(
-    const Result<PlanResult> &result, const JobSite &site, bool asksConsent)
+    const Result<PlanResult> &result, const JobSite &site, Then then)
 {
     if (!isOpen(site)) {
         q->refresh(); // another castle was opened meanwhile, and could not be looked at
         return;
     }
     if (!result) {
-        if (result.error().code != ErrorCode::Cancelled) {
+        if (result.error().code == ErrorCode::Occupied && site.place == Place::Lab
+            && then == Then::Ask) {
+            Q_EMIT q->labOccupied();
+        } else if (result.error().code != ErrorCode::Cancelled) {
             failToPlan(result.error());
         }
         return;
@@ -235,8 +244,7 @@ void RunController::Private::planned(
         = std::ranges::count(result->findings, Severity::Error, &Diagnostic::severity)) {
         live->setWorld(result->world);
         failToPlan({ErrorCode::Conflict,
-                       tr("%n thing(s) stand in the way of this castle; nothing was done. See "
-                          "Problems.",
+                       tr("%n problem(s) block this castle; nothing was done. See Problems.",
                            nullptr,
                            int(errors)),
                        {},
@@ -246,7 +254,9 @@ void RunController::Private::planned(
     }
     show(*result, site.castle);
     Q_EMIT q->planReady(result->plan);
-    if (asksConsent && live->isPlanCurrent()) {
+    if (then == Then::RunInLab && live->isPlanCurrent() && site.place == Place::Lab) {
+        run();
+    } else if (then != Then::Show && live->isPlanCurrent()) {
         askConsent(result->plan);
     }
 }
@@ -284,6 +294,7 @@ void RunController::Private::run()
         return;
     }
     site->castle = plannedCastle;
+    runText = session->text();
     JobListener listener;
     listener.onEvents = [this](const QList<RunEvent> &events) {
         engine.tell(q, [this, events] {
@@ -352,18 +363,19 @@ void RunController::Private::showEnd(
     }
 }
 
-void RunController::Private::resetLab()
+void RunController::Private::resetLab(bool deploysThen)
 {
-    begin(Activity::Resetting, [this] {
+    begin(Activity::Resetting, [this, deploysThen] {
         engine.start<void>([token = stop.get_token()] { return resetLabJob(token); },
             q,
-            [this](const Result<void> &result) {
+            [this, deploysThen, asked = identity](const Result<void> &result) {
                 jobIsOver();
                 if (result) {
                     live->setWorld({}); // a look may have seen machines just before
                     live->setPlan({});
                     Q_EMIT q->labReset();
-                    look();
+                    deploysThen &&asked == identity ? plan(Plan::Purpose::Deploy, Then::RunInLab)
+                                                    : look();
                 } else if (result.error().code != ErrorCode::Cancelled) {
                     Q_EMIT q->failed(result.error());
                 }
@@ -375,8 +387,7 @@ void RunController::Private::keepSnapshot(Plan::Purpose purpose, const JobSite &
 {
     const Castle castle = site.castle;
     const QString folder = q->journalFolder(castle, site.place);
-    // The text may have gone on since; the files that were deployed have not.
-    const QByteArray text = castle == session->castle() ? session->text() : QByteArray();
+    const QByteArray text = runText; // the session's may have gone on since
     QtConcurrent::run([=]() -> Result<void> {
         if (purpose == Plan::Purpose::Deploy) {
             return writeDeployedSnapshot(folder, previewOf(castle, text).files);

@@ -23,17 +23,15 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
 {
     if (report.plan.purpose == Plan::Purpose::Destroy) {
         report.kind = RunReport::Kind::Destroyed;
-        report.summary = Text::tr("%1 is gone: no VM, disk or other resource of it "
-                                  "is left.")
+        report.summary = Text::tr("%1 is destroyed: no VM, disk or other resource is left.")
                              .arg(report.plan.castleName);
-        report.remedy = Text::tr("The drawing and the images stay: Deploy makes it rise again.");
+        report.remedy = Text::tr("The drawing and the images stay: you can deploy again.");
         return;
     }
     report.kind = RunReport::Kind::Deployed;
     const int count = machineCount(result.verification->now.plan);
-    report.summary
-        = Text::tr("%1 is deployed: %n machine(s) are as the castle says.", nullptr, count)
-              .arg(report.plan.castleName);
+    report.summary = Text::tr("%1 is deployed: %n machine(s) are ready.", nullptr, count)
+                         .arg(report.plan.castleName);
     report.remedy = place == Place::Lab
         ? Text::tr("This was a rehearsal: nothing left this computer.")
         : QString();
@@ -41,7 +39,7 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
 
 void tellUnverified(RunReport &report, const RunResult &result)
 {
-    report.summary = Text::tr("All steps are done, but the result was not found as planned.");
+    report.summary = Text::tr("All steps are done, but verification failed.");
     if (result.notVerified) {
         report.remains = result.notVerified->toString();
         report.remedy = Text::tr("Plan again: the new plan says what is still to do.");
@@ -49,7 +47,7 @@ void tellUnverified(RunReport &report, const RunResult &result)
     }
     report.remains = result.verification->leftovers.join(u'\n');
     report.remedy = result.verification->leftovers.isEmpty()
-        ? Text::tr("Look at the new plan and run it: it says what differs.")
+        ? Text::tr("Review the new plan and run it: it shows what differs.")
         : result.verification->advice;
 }
 
@@ -69,8 +67,8 @@ void tellCancelled(RunReport &report)
         : Text::tr("You cancelled the destruction of %1.").arg(report.plan.castleName);
     report.remains = remainsText(report.outcome);
     report.remedy = report.plan.purpose == Plan::Purpose::Deploy
-        ? Text::tr("Resume goes on from here; Destroy takes away what exists.")
-        : Text::tr("Resume goes on from here.");
+        ? Text::tr("Resume continues from here; Destroy removes what exists.")
+        : Text::tr("Resume continues from here.");
 }
 
 void tellFailed(RunReport &report)
@@ -93,8 +91,8 @@ void tellFailed(RunReport &report)
             + Text::tr("%n of them waited for what failed.", nullptr, report.outcome.blocked);
     }
     report.remedy = isUnreachable
-        ? Text::tr("See that the provider can be reached again, then Retry: it goes on from here.")
-        : Text::tr("Mend the cause, then Retry: it goes on from here and repeats nothing.");
+        ? Text::tr("Make sure the provider is reachable, then Retry: it continues from here.")
+        : Text::tr("Fix the cause, then Retry: it continues from here and repeats nothing.");
 }
 
 /// However the run ended.
@@ -112,10 +110,10 @@ void addWarnings(RunReport &report)
 void tellLabGone(RunReport &report)
 {
     report.kind = RunReport::Kind::Failed;
-    report.summary = Text::tr("The lab ended while the run was on.");
+    report.summary = Text::tr("The lab stopped during the run.");
     report.remains = remainsText(report.outcome);
     report.remedy
-        = Text::tr("Retry starts a new lab. It is empty, so that everything is made anew.");
+        = Text::tr("Retry starts a new lab. It is empty, so everything is created again.");
 }
 
 } // namespace
@@ -152,7 +150,7 @@ RunReport reportOn(const Plan &plan, const Error &error)
     report.remains = Text::tr("Nothing was done.");
     report.remedy = report.kind == RunReport::Kind::Cancelled
         ? Text::tr("Plan again when you are ready.")
-        : Text::tr("Mend the cause, then plan again.");
+        : Text::tr("Fix the cause, then plan again.");
     return report;
 }
 
@@ -160,7 +158,8 @@ RunReport worldHasChanged(const Plan &plan)
 {
     RunReport report;
     report.plan = plan;
-    report.summary = Text::tr("Nothing was done: the world has changed since this plan was made.");
+    report.summary
+        = Text::tr("Nothing was done: the cluster has changed since this plan was made.");
     report.remedy = Text::tr("Look at the new plan and start again.");
     return report;
 }
@@ -172,7 +171,7 @@ RunReport nothingToDo(const Plan &plan)
     report.kind = RunReport::Kind::NothingToDo;
     report.summary = plan.purpose == Plan::Purpose::Destroy
         ? Text::tr("Nothing to destroy: nothing of %1 exists here.").arg(plan.castleName)
-        : Text::tr("Nothing to do: the world is as the castle says.");
+        : Text::tr("Nothing to do: everything is up to date.");
     return report;
 }
 

@@ -34,6 +34,15 @@ public:
             });
     }
 
+    template <class T>
+    using SiteWork = std::function<Async<T>(SitePointer, std::stop_token)>;
+    /// The same where the castle lives. Errors: also those of openLivingSite.
+    template <class T>
+    void startAt(JobSite job, SiteWork<T> work, std::function<void(Result<T>)> then)
+    {
+        start<T>([=](const std::stop_token &stop) { return atSite<T>(job, work, stop); }, then);
+    }
+
     /// For the work that is started next: what it calls over there, `handler` gets here.
     template <class T>
     [[nodiscard]] std::function<void(const T &)> relay(std::function<void(const T &)> handler) const
@@ -57,17 +66,16 @@ private:
         bool isOn = false;
     };
 
+    template <class T>
+    static Async<T> atSite(JobSite job, SiteWork<T> work, std::stop_token stop)
+    {
+        CASTELLO_CO_TRY(site, openLivingSite(job, stop));
+        co_return co_await work(site, stop);
+    }
+
     RunController *m_run;
     std::shared_ptr<State> m_state = std::make_shared<State>();
     std::stop_source m_stop;
 };
-
-/// Errors: those of openLivingSite and of `work`.
-template <class T>
-Async<T> atLivingSite(JobSite job, std::function<Async<T>(SitePointer)> work, std::stop_token stop)
-{
-    CASTELLO_CO_TRY(site, openLivingSite(job, stop));
-    co_return co_await work(site);
-}
 
 } // namespace castello

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/browser.h"
 
+#include "app/widgets/confirmation.h"
 #include "model/base/text.h"
 
 #include <QDesktopServices>
@@ -21,11 +22,9 @@ void openInBrowser(const QUrl &page, const QString &title, QWidget *parent)
 
 void showToCopy(const QString &title, const QString &text, const QString &toCopy, QWidget *parent)
 {
-    auto *message
-        = new QMessageBox(QMessageBox::Information, title, text, QMessageBox::Close, parent);
-    message->setAttribute(Qt::WA_DeleteOnClose);
-    message->setTextFormat(Qt::PlainText);
-    message->setInformativeText(toCopy);
+    QMessageBox *message = makeQuestion(parent, QStringLiteral("copyNote"), text, toCopy);
+    message->setWindowTitle(title);
+    message->addButton(QMessageBox::Close);
     message->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     message->open();
 }

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/confirmation.h"
 
-#include <QMessageBox>
+#include "qml/theme/theme.h"
+
 #include <QPushButton>
 
 namespace castello {
@@ -11,17 +12,44 @@ using namespace Qt::StringLiterals;
 
 void confirm(QWidget *parent, const Confirmation &confirmation, const std::function<void()> &then)
 {
-    auto *box = new QMessageBox(
-        QMessageBox::Warning, {}, confirmation.question, QMessageBox::Cancel, parent);
-    box->setObjectName(confirmation.name + u"Question"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(confirmation.explanation);
-    QPushButton *agree = box->addButton(confirmation.agree, QMessageBox::DestructiveRole);
-    agree->setObjectName(confirmation.name);
+    QMessageBox *box = makeQuestion(
+        parent, confirmation.name + u"Question"_s, confirmation.question, confirmation.explanation);
+    box->addButton(QMessageBox::Cancel);
+    const QPushButton *agree = addAnswer(box,
+        confirmation.name,
+        confirmation.agree,
+        confirmation.isHarmless ? QMessageBox::AcceptRole : QMessageBox::DestructiveRole);
     box->setDefaultButton(QMessageBox::Cancel);
     QObject::connect(agree, &QPushButton::clicked, parent, then);
     box->open();
+}
+
+QMessageBox *makeQuestion(
+    QWidget *parent, const QString &name, const QString &question, const QString &explanation)
+{
+    auto *box
+        = new QMessageBox(QMessageBox::NoIcon, question, question, QMessageBox::NoButton, parent);
+    box->setObjectName(name);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setOption(QMessageBox::Option::DontUseNativeDialog);
+    box->setTextFormat(Qt::PlainText);
+    box->setInformativeText(explanation);
+    const int gap = Theme::instance()->wideGap();
+    box->setContentsMargins(gap, gap, gap, 0);
+    return box;
+}
+
+QPushButton *addAnswer(
+    QMessageBox *question, const QString &name, const QString &text, QMessageBox::ButtonRole role)
+{
+    auto *button = new QPushButton(text);
+    button->setObjectName(name);
+    button->setProperty("role",
+        role == QMessageBox::DestructiveRole  ? u"danger"_s
+            : role == QMessageBox::AcceptRole ? u"primary"_s
+                                              : QString());
+    question->addButton(button, role);
+    return button;
 }
 
 } // namespace castello

@@ -55,8 +55,8 @@ FindBar::FindBar(CodeView *view, QWidget *context)
     m_text->setAccessibleName(tr("Text to find"));
     m_text->setClearButtonEnabled(true);
     m_count->setObjectName(u"findCount"_s);
-    QToolButton *previous = makeButton(this, u"↑"_s, tr("Previous hit"));
-    QToolButton *next = makeButton(this, u"↓"_s, tr("Next hit"));
+    QToolButton *previous = makeButton(this, u"↑"_s, tr("Previous match"));
+    QToolButton *next = makeButton(this, u"↓"_s, tr("Next match"));
     QToolButton *done = makeButton(this, u"✕"_s, tr("Close the search"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 4, 8, 4);
@@ -70,6 +70,15 @@ FindBar::FindBar(CodeView *view, QWidget *context)
     }
     row->setStretch(0, 1);
     connect(m_text, &QLineEdit::textChanged, this, &FindBar::search);
+    connect(m_text,
+        &QLineEdit::textEdited,
+        this,
+        [this] { // to the first hit, which may be the one it is at
+            QTextCursor cursor = m_view->textCursor();
+            cursor.setPosition(cursor.selectionStart());
+            m_view->setTextCursor(cursor);
+            step(Direction::Forward);
+        });
     connect(previous, &QToolButton::clicked, this, [this] { step(Direction::Backward); });
     connect(next, &QToolButton::clicked, this, [this] { step(Direction::Forward); });
     connect(done, &QToolButton::clicked, this, &FindBar::close);
@@ -77,11 +86,11 @@ FindBar::FindBar(CodeView *view, QWidget *context)
         &QAction::triggered,
         this,
         &FindBar::open);
-    connect(makeAction(context, tr("Next hit"), QKeySequence::FindNext),
+    connect(makeAction(context, tr("Next match"), QKeySequence::FindNext),
         &QAction::triggered,
         this,
         [this] { step(Direction::Forward); });
-    connect(makeAction(context, tr("Previous hit"), QKeySequence::FindPrevious),
+    connect(makeAction(context, tr("Previous match"), QKeySequence::FindPrevious),
         &QAction::triggered,
         this,
         [this] { step(Direction::Backward); });

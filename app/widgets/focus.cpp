@@ -35,7 +35,9 @@ bool isInSight(const QWidget *widget)
 {
     for (const QWidget *at = widget; at != nullptr; at = at->parentWidget()) {
         // What is behind a tab is visible for Qt, beyond the edge of the window.
-        if (qobject_cast<const QDockWidget *>(at) && at->visibleRegion().isEmpty()) {
+        if (qobject_cast<const QDockWidget *>(at)
+            && (at->visibleRegion().isEmpty()
+                || std::min(at->width(), at->height()) < kSmallestPanel)) {
             return false;
         }
     }

@@ -9,7 +9,11 @@ class QWidget;
 
 namespace castello {
 
-/// Whether a person sees it, or scrolls to it: not hidden, and its panel is not behind another tab.
+/// A dock that is narrower or lower is folded.
+inline constexpr int kSmallestPanel = 24;
+
+/// Whether a person sees it, or scrolls to it: not hidden, and its panel neither behind another tab
+/// nor folded.
 [[nodiscard]] bool isInSight(const QWidget *widget);
 /// The next or previous one that Tab leads to in the same window: what is out of sight is passed
 /// over. Nothing when there is no other.

@@ -10,6 +10,7 @@
 #include <QFrame>
 #include <QLabel>
 #include <QPushButton>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -70,6 +71,16 @@ public:
             row->addWidget(makeButton(action));
         }
         row->addWidget(makeCloseButton());
+        if (message.isPassing) {
+            auto *timer = new QTimer(this);
+            timer->callOnTimeout(this, [this] {
+                if (!underMouse() && !isAncestorOf(window()->focusWidget())
+                    && window()->isActiveWindow()) {
+                    Q_EMIT done();
+                }
+            });
+            timer->start(std::chrono::seconds(10));
+        }
     }
 
 Q_SIGNALS:
@@ -94,8 +105,8 @@ private:
         auto *button = new QToolButton(this);
         button->setObjectName(u"closeMessage"_s);
         button->setIcon(icon(u"close"_s, IconTint::Muted));
-        button->setToolTip(tr("Put this message away"));
-        button->setAccessibleName(tr("Put this message away"));
+        button->setToolTip(tr("Dismiss this message"));
+        button->setAccessibleName(tr("Dismiss this message"));
         connect(button, &QToolButton::clicked, this, &MessageBar::done);
         return button;
     }
@@ -111,8 +122,13 @@ MessageArea::MessageArea(QWidget *parent)
     m_bars->setSpacing(Theme::instance()->smallGap());
 }
 
-void MessageArea::post(const Message &message)
+void MessageArea::post(Message message)
 {
+    for (const auto &[words, remedy] : m_remedies.asKeyValueRange()) {
+        if (message.text.contains(words)) {
+            message.actions.append(remedy);
+        }
+    }
     dismiss(message.id);
     auto *bar = new MessageBar(message, this);
     m_bars->addWidget(bar);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QMap>
 #include <QPointer>
 #include <QWidget>
 
@@ -29,6 +30,7 @@ struct Message
     Kind kind = Kind::Information;
     QString text; ///< translated; says what happened and what to do
     QList<MessageAction> actions;
+    bool isPassing = false; ///< goes by itself, unless the pointer or the keyboard is on it
 };
 
 /// The messages that are there now, one below the other. Each can be put away. They come and go
@@ -40,8 +42,13 @@ public:
     explicit MessageArea(QWidget *parent = nullptr);
 
     /// Takes the place of an older one with the same id.
-    void post(const Message &message);
+    void post(Message message);
     void dismiss(const QString &id);
+    /// Every message with these words, which are the same in every language, gets this button too.
+    void offerRemedy(const QString &words, const MessageAction &action)
+    {
+        m_remedies.insert(words, action);
+    }
     /// From now on they lie along the lower edge of `area`, which is below the same parent, and
     /// leave the last `besides` pixels there free.
     void floatOver(QWidget *area, int besides = 0);
@@ -54,6 +61,7 @@ private:
     void place();
 
     QVBoxLayout *m_bars;
+    QMap<QString, MessageAction> m_remedies;
     QPointer<QWidget> m_area;
     int m_besides = 0;
 };

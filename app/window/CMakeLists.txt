@@ -5,10 +5,12 @@ target_sources(castello_window PRIVATE
     actionregistry.cpp
     commandpalette/commandmodel.cpp
     commandpalette/commandpalette.cpp
+    commandpalette/findables.cpp
     commandpalette/fuzzymatch.cpp
     commands/accesscommands.cpp
     commands/canvascommands.cpp
     commands/drawingcommands.cpp
+    commands/drillcommands.cpp
     commands/filecommands.cpp
     commands/fluxcommands.cpp
     commands/identitycommands.cpp
@@ -20,7 +22,10 @@ target_sources(castello_window PRIVATE
     commands/panelcommands.cpp
     commands/runcommands.cpp
     commands/snapshotcommand.cpp
+    commands/subjectcommands.cpp
     commands/themecommands.cpp
+    desktopnotifier.cpp
+    dockfolding.cpp
     files/autosave.cpp
     files/fileguard.cpp
     files/filewatch.cpp

@@ -52,6 +52,7 @@ void LazyPanels::makeNext()
 {
     const Missing next = m_missing.takeFirst();
     QWidget *panel = next.make(next.dock);
+    panel->setMinimumSize(1, 1); // so that its divider goes to nought
     next.dock->setWidget(panel);
     panel->show(); // in a dock that is on the screen it would stay hidden
     if (isDone()) {

@@ -70,8 +70,8 @@ void LifetimeNotice::tell(const QDateTime &end)
     m_wasOver = isOver;
     const QString name = m_workspace->session.castle().name;
     const QString time = QLocale().toString(end.toLocalTime(), QLocale::ShortFormat);
-    QString text = isOver ? tr("%1 was to live until %2. Its time is over.").arg(name, time)
-                          : tr("%1 is to live until %2.").arg(name, time);
+    QString text = isOver ? tr("%1 expired on %2.").arg(name, time)
+                          : tr("%1 expires on %2.").arg(name, time);
     if (const double speed = m_workspace->live.world()->speed; speed > 1) {
         text += u' ' + tr("Time goes %1 times faster in the lab.").arg(speed);
     }
@@ -82,7 +82,7 @@ void LifetimeNotice::tell(const QDateTime &end)
              tr("De&stroy…"),
              [this] { m_workspace->run.destroy(); },
              MessageAction::Then::Stay},
-            {u"prolongLife"_s, tr("&Let it live on"), [this] { prolong(); }}}});
+            {u"prolongLife"_s, tr("Extend &lifetime"), [this] { prolong(); }}}});
 }
 
 void LifetimeNotice::prolong()
@@ -99,11 +99,11 @@ void LifetimeNotice::prolong()
         longer.length += castle.lifetime->length;
     } while (longer.length <= age + kWarning); // else it would be told again at once
     const auto changed = m_workspace->session.change(
-        {tr("Let the castle live on"), {{u"metadata.lifetime"_s, longer.toString()}}});
+        {tr("Extend the lifetime"), {{u"metadata.lifetime"_s, longer.toString()}}});
     if (changed && !m_workspace->session.path().isEmpty()) {
         m_messages->post({u"lifetimeToSave"_s,
             Message::Kind::Information,
-            tr("%1 may live for %2 now. Save it, so that whoever looks at the file knows.")
+            tr("The lifetime of %1 is now %2. Save it, so that the file says so too.")
                 .arg(castle.name, longer.toString()),
             {{u"saveLifetime"_s, tr("&Save"), [this] { Q_EMIT commandWanted(u"file.save"_s); }}}});
     }

@@ -3,6 +3,7 @@
 #include "app/window/maintoolbar.h"
 
 #include "app/widgets/focus.h"
+#include "app/widgets/style/appstyle.h"
 #include "app/widgets/style/icons.h"
 
 #include <QComboBox>
@@ -42,18 +43,31 @@ MainToolBar::MainToolBar(Workspace *workspace, const ActionRegistry *actions, QW
     addWidget(makeSpring(this));
     addPlaceSelector();
     QToolButton *deploy = addButton(u"run.deploy"_s, u"deploy"_s, u"deployButton"_s);
-    deploy->setProperty("role", u"primary"_s);
     deploy->defaultAction()->setIcon(icon(u"deploy"_s, IconTint::Accent)); // in the menu
-    const auto showOnAccent = [deploy] { deploy->setIcon(icon(u"deploy"_s, IconTint::OnAccent)); };
+    const auto showOnAccent = [deploy] {
+        deploy->setIcon(icon(u"deploy"_s,
+            deploy->property("role") == u"primary"_s ? IconTint::OnAccent : IconTint::Accent));
+    };
     connect(deploy->defaultAction(), &QAction::changed, deploy, showOnAccent);
-    showOnAccent();
     QToolButton *destroy = addButton(u"run.destroy"_s, u"destroy"_s, u"destroyButton"_s);
-    destroy->setProperty("role", u"danger"_s);
     destroy->defaultAction()->setIcon(icon(u"destroy"_s, IconTint::Error));
 
     connect(&workspace->session, &DocumentSession::documentChanged, this, &MainToolBar::showPlace);
     connect(&workspace->run, &RunController::placeChanged, this, &MainToolBar::showPlace);
     connect(&workspace->run, &RunController::activityChanged, this, &MainToolBar::showPlace);
+    // Each is loud only where it has something to do.
+    const auto showRoles = [workspace, deploy, destroy, showOnAccent] {
+        const LiveState &live = workspace->live;
+        const bool isDone = live.isPlanCurrent() && live.plan()->isEmpty()
+            && live.plan()->purpose == Plan::Purpose::Deploy;
+        const bool isThere = live.world() && !live.world()->ownership.ours.isEmpty();
+        setRole(deploy, isDone ? QString() : u"primary"_s);
+        setRole(destroy, isThere ? u"danger"_s : QString());
+        showOnAccent();
+    };
+    connect(&workspace->live, &LiveState::planChanged, this, showRoles);
+    connect(&workspace->live, &LiveState::worldChanged, this, showRoles);
+    showRoles();
     showPlace();
 }
 

@@ -9,9 +9,11 @@
 #include "app/widgets/style/icons.h"
 #include "app/window/aboutdialog.h"
 #include "app/window/commandpalette/commandpalette.h"
+#include "app/window/commandpalette/findables.h"
 #include "app/window/commands/accesscommands.h"
 #include "app/window/commands/canvascommands.h"
 #include "app/window/commands/drawingcommands.h"
+#include "app/window/commands/drillcommands.h"
 #include "app/window/commands/filecommands.h"
 #include "app/window/commands/fluxcommands.h"
 #include "app/window/commands/identitycommands.h"
@@ -22,6 +24,7 @@
 #include "app/window/commands/runcommands.h"
 #include "app/window/commands/snapshotcommand.h"
 #include "app/window/commands/themecommands.h"
+#include "app/window/desktopnotifier.h"
 #include "app/window/files/fileguard.h"
 #include "app/window/lifetimenotice.h"
 #include "app/window/maintoolbar.h"
@@ -209,6 +212,7 @@ void MainWindow::makeShell()
         &QAction::triggered,
         &m_workspace.monitor,
         &CastleMonitor::lookNow);
+    addDrillCommands(&m_workspace, &m_actions, m_workbench);
     m_toolBar = new MainToolBar(&m_workspace, &m_actions, this);
     addToolBar(m_toolBar);
     auto *status = new StatusLine(&m_workspace, this);
@@ -275,15 +279,38 @@ void MainWindow::connectParts()
     connect(m_runs, &RunCommands::problemsWanted, m_workbench, [this] {
         m_workbench->goTo(u"problems"_s);
     });
+    m_messages->offerRemedy(u"--keys file:PATH"_s, {u"openSettings"_s, tr("Settings…"), [this] {
+                                                        showSettings(SettingsDialog::Page::General);
+                                                    }});
     const auto *lifetime = new LifetimeNotice(&m_workspace, m_messages, this);
     connect(lifetime, &LifetimeNotice::commandWanted, this, &MainWindow::followMessage);
     auto *notice = new RunNotice(&m_workspace.run, m_messages, this);
     connect(&m_workspace.session, &DocumentSession::documentChanged, notice, &RunNotice::forget);
     connect(notice, &RunNotice::commandWanted, this, &MainWindow::followMessage);
-    connect(notice, &RunNotice::panelWanted, this, [this](const QString &id) {
+    const auto showPanel = [this](const QString &id) {
         showWorkbench();
         m_workbench->goTo(id);
-    });
+    };
+    connect(notice, &RunNotice::panelWanted, this, showPanel);
+
+    auto *desktop = new DesktopNotifier(this);
+    connect(desktop, &DesktopNotifier::panelWanted, this, showPanel);
+    connect(
+        notice, &RunNotice::told, desktop, [this, desktop](const QString &text, bool hasFailed) {
+            desktop->notify(m_workspace.session.title(), text, hasFailed, u"run"_s);
+        });
+    connect(&m_workspace.monitor,
+        &CastleMonitor::attentionChanged,
+        desktop,
+        [this, desktop](int before) {
+            const int now = m_workspace.monitor.health()->attentionCount();
+            if (now > before || now == 0) {
+                desktop->notify(m_workspace.session.title(),
+                    m_workspace.monitor.summary(),
+                    now > 0,
+                    u"health"_s);
+            }
+        });
 }
 
 void MainWindow::begin(const QString &file)
@@ -343,6 +370,7 @@ bool MainWindow::isCastleOpen() const
 void MainWindow::showWelcome()
 {
     m_welcome->offerBack(isCastleOpen() ? m_workspace.session.title() : QString());
+    m_messages->dismiss(u"sampleBanner"_s);
     m_pages->setCurrentWidget(m_welcome);
     m_toolBar->hide();
     focusInto(m_welcome);
@@ -383,6 +411,7 @@ void MainWindow::showSettings(SettingsDialog::Page page)
 void MainWindow::showCommandPalette()
 {
     auto *commands = new CommandPalette(&m_actions, this);
+    commands->setFindables(findablesOf(&m_workspace, m_workbench, m_actions, commands));
     commands->show();
 }
 
@@ -426,6 +455,7 @@ void MainWindow::followPreferences()
 {
     const Preferences preferences = m_settings.preferences();
     m_themes->follow();
+    m_workbench->canvas()->viewModel()->viewport()->setWheelZooms(preferences.wheelZooms);
     m_workspace.run.setSpeed(preferences.labSpeed);
     m_workspace.run.setKeyStore(preferences.keyStore);
     m_guard->setAutosaveInterval(std::chrono::seconds(preferences.autosaveSeconds));
@@ -449,11 +479,10 @@ void MainWindow::offerToResume()
         m_messages->post({u"unfinishedRun"_s,
             Message::Kind::Warning,
             *place == Place::Lab
-                ? tr("The last rehearsal of this castle did not come to its end. Resume shows "
-                     "what is left to do for the castle as it is drawn now, asks, and does it.")
-                : tr("The last run of this castle at its providers did not come to its end. "
-                     "Resume shows what is left to do for the castle as it is drawn now, asks, and "
-                     "does it."),
+                ? tr("The last rehearsal of this castle did not finish. Resume shows what is left "
+                     "to do for the castle as it is now, asks, and does it.")
+                : tr("The last run of this castle at its providers did not finish. Resume shows "
+                     "what is left to do for the castle as it is now, asks, and does it."),
             {{u"resumeNow"_s, tr("Re&sume…"), [this, place] {
                   m_workspace.run.setPlace(*place);
                   followMessage(u"run.resume"_s);

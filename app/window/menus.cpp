@@ -107,6 +107,7 @@ void makeMenus(QMenuBar *bar,
             u"view.events"_s,
             u"view.logs"_s,
             u"view.usage"_s,
+            u"view.drills"_s,
             kSeparator,
             u"view.zoomIn"_s,
             u"view.zoomOut"_s,
@@ -114,7 +115,7 @@ void makeMenus(QMenuBar *bar,
             u"view.actualSize"_s,
             kSeparator});
     fill(view->addMenu(Text::tr("&Theme")), actions, ThemeCommands::ids());
-    fill(view, actions, {u"view.resetLayout"_s, u"view.fullScreen"_s});
+    fill(view, actions, {u"view.fold"_s, u"view.resetLayout"_s, u"view.fullScreen"_s});
     QMenu *castle = bar->addMenu(Text::tr("&Castle"));
     fill(castle, actions, {u"castle.validate"_s, u"castle.nextProblem"_s, kSeparator});
     for (const ProviderUi &ui : providerUis()) {
@@ -162,7 +163,12 @@ void makeMenus(QMenuBar *bar,
             kSeparator,
             u"cluster.longhorn"_s,
             u"cluster.traefik"_s,
-            u"cluster.stopForwarding"_s});
+            u"cluster.stopForwarding"_s,
+            kSeparator,
+            u"drill.power-cut"_s,
+            u"drill.crash"_s,
+            u"drill.full-disk"_s,
+            u"drill.dhcp"_s});
     fill(bar->addMenu(Text::tr("&Help")),
         actions,
         {u"help.welcome"_s, u"help.shortcuts"_s, kSeparator, u"help.about"_s});

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/runnotice.h"
 
-#include <QSystemTrayIcon>
-
 #include <utility>
 
 namespace castello {
@@ -36,7 +34,6 @@ RunNotice::RunNotice(RunController *run, MessageArea *messages, QWidget *window)
     : QObject(window)
     , m_run(run)
     , m_messages(messages)
-    , m_window(window)
 {
     connect(run, &RunController::runEnded, this, &RunNotice::tell);
     connect(run, &RunController::failed, this, &RunNotice::tellFailure);
@@ -73,8 +70,12 @@ void RunNotice::tell(const RunReport &report)
         actions.prepend({u"resumeNow"_s, again, [this] { Q_EMIT commandWanted(u"run.resume"_s); }});
     }
     m_isOld = kindOf(report.kind) == Message::Kind::Success;
-    m_messages->post({kRunMessage, kindOf(report.kind), text, actions});
-    notify(text, kindOf(report.kind));
+    m_messages->post({kRunMessage,
+        kindOf(report.kind),
+        text,
+        actions,
+        m_isOld || report.kind == RunReport::Kind::NothingToDo});
+    Q_EMIT told(text, report.kind == RunReport::Kind::Failed);
 }
 
 QString RunNotice::headline(const RunReport &report)
@@ -83,8 +84,8 @@ QString RunNotice::headline(const RunReport &report)
         return report.summary;
     }
     return report.plan.purpose == Plan::Purpose::Deploy
-        ? tr("The deploy of %1 did not succeed.").arg(report.plan.castleName)
-        : tr("The destruction of %1 did not succeed.").arg(report.plan.castleName);
+        ? tr("Deploying %1 failed.").arg(report.plan.castleName)
+        : tr("Destroying %1 failed.").arg(report.plan.castleName);
 }
 
 void RunNotice::forget()
@@ -122,25 +123,6 @@ QList<MessageAction> RunNotice::remediesFor(const Error &error)
         tr("Check the &connection…"),
         [this] { Q_EMIT commandWanted(u"castle.connect"_s); },
         MessageAction::Then::Stay}};
-}
-
-void RunNotice::notify(const QString &text, Message::Kind kind)
-{
-    if (m_window->isActiveWindow() || !QSystemTrayIcon::isSystemTrayAvailable()) {
-        return;
-    }
-    if (m_tray == nullptr) {
-        m_tray = new QSystemTrayIcon(m_window->windowIcon(), this);
-        connect(m_tray, &QSystemTrayIcon::messageClicked, this, [this] {
-            m_window->activateWindow();
-            m_window->raise();
-            Q_EMIT panelWanted(u"run"_s);
-        });
-    }
-    m_tray->show();
-    m_tray->showMessage(u"Castello"_s,
-        text,
-        kind == Message::Kind::Error ? QSystemTrayIcon::Warning : QSystemTrayIcon::Information);
 }
 
 } // namespace castello

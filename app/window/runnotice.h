@@ -8,13 +8,10 @@
 
 #include <QObject>
 
-class QSystemTrayIcon;
-
 namespace castello {
 
-/// Tells how a run ended and what to do next: a message in the window, and a notification of the
-/// desktop when the window is not looked at. Both lead to the Run panel, which tells what happened
-/// and what remains.
+/// Tells how a run ended and what to do next, in a message that leads to the Run panel, which tells
+/// what happened and what remains.
 class RunNotice : public QObject
 {
     Q_OBJECT
@@ -29,6 +26,7 @@ public:
 Q_SIGNALS:
     void panelWanted(const QString &id);
     void commandWanted(const QString &id);
+    void told(const QString &text, bool hasFailed); ///< of a run
 
 private:
     void tell(const RunReport &report);
@@ -36,13 +34,10 @@ private:
     [[nodiscard]] static QString headline(const RunReport &report);
     void tellFailure(const Error &error);
     [[nodiscard]] QList<MessageAction> remediesFor(const Error &error);
-    void notify(const QString &text, Message::Kind kind);
 
     const RunController *m_run;
     bool m_isOld = false; ///< what the message tells, after the next edit
     MessageArea *m_messages;
-    QWidget *m_window;
-    QSystemTrayIcon *m_tray = nullptr; ///< made with the first notification
 };
 
 } // namespace castello

@@ -48,6 +48,7 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     m_problems->setToolTip(tr("Shows the problems"));
     addWidget(m_worldIcon);
     addWidget(m_world);
+    m_plan->setIndent(3 * fontMetrics().averageCharWidth());
     addWidget(m_plan);
     addPermanentWidget(m_health);
     addPermanentWidget(m_problems);
@@ -59,6 +60,7 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     });
     connect(m_problems, &QPushButton::clicked, this, &StatusLine::problemsClicked);
     connect(&workspace->live, &LiveState::worldChanged, this, &StatusLine::showWorld);
+    connect(&workspace->live, &LiveState::troublesChanged, this, &StatusLine::showWorld);
     connect(&workspace->run, &RunController::activityChanged, this, &StatusLine::showWorld);
     connect(&workspace->run, &RunController::placeChanged, this, &StatusLine::showWorld);
     connect(&workspace->live, &LiveState::planChanged, this, &StatusLine::showPlan);
@@ -76,13 +78,23 @@ void StatusLine::showWorld()
     const auto &view = m_workspace->live.world();
     const QString place
         = m_workspace->run.place() == Place::Lab ? tr("Lab") : tr("Providers", "status bar");
-    QString state = tr("not looked at yet");
+    QString state = tr("not checked yet");
     int total = 0;
     int ready = 0;
     if (view) {
         total = int(view->ownership.ours.size());
         ready = int(std::ranges::count_if(
             view->world.machines, [](const ObservedMachine &machine) { return machine.isReady; }));
+        if (m_workspace->live.attentionCount() > 0) { // a VM on a lost host is nobody's
+            const QList<HealthItem> &items = m_workspace->monitor.health()->items();
+            const auto isMachine
+                = [](const HealthItem &it) { return it.kind == HealthKind::Machine; };
+            total = int(std::ranges::count_if(items, isMachine));
+            ready = int(std::ranges::count_if(items, [&](const HealthItem &it) {
+                return isMachine(it) && it.state <= HealthState::Suspended
+                    && it.state != HealthState::Progressing;
+            }));
+        }
         state = total == 0   ? tr("nothing deployed")
             : ready == total ? tr("%n machine(s) ready", nullptr, total)
                              : tr("%1 of %n machine(s) ready", nullptr, total).arg(ready);
@@ -92,7 +104,7 @@ void StatusLine::showWorld()
     case Activity::Idle:
         break;
     case Activity::Observing:
-        state = tr("looking…");
+        state = tr("refreshing…");
         break;
     case Activity::Planning:
         state = tr("planning…");

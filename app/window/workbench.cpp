@@ -5,6 +5,7 @@
 #include "app/panels/canvas/canvasview.h"
 #include "app/panels/history/historypanel.h"
 #include "app/panels/inspector/inspectorpanel.h"
+#include "app/panels/living/drillpanel.h"
 #include "app/panels/living/eventspanel.h"
 #include "app/panels/living/healthpanel.h"
 #include "app/panels/living/logspanel.h"
@@ -17,6 +18,8 @@
 #include "app/panels/runview/runpanel.h"
 #include "app/panels/text/textpanel.h"
 #include "app/widgets/focus.h"
+#include "app/window/commands/subjectcommands.h"
+#include "app/window/dockfolding.h"
 
 #include <QDockWidget>
 #include <QKeyEvent>
@@ -38,6 +41,7 @@ void addCaption(QDockWidget *dock)
 {
     auto *caption = new QLabel(dock->windowTitle(), dock);
     caption->setProperty("role", u"caption"_s);
+    caption->setMinimumWidth(1);
     QFont font = caption->font();
     font.setCapitalization(QFont::AllUppercase);
     font.setLetterSpacing(QFont::PercentageSpacing, 104);
@@ -81,8 +85,10 @@ LazyPanels::Maker maker(
 Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *parent)
     : QMainWindow(parent)
     , m_actions(actions)
+    , m_workspace(workspace)
     , m_canvas(new CanvasView(workspace, this))
     , m_panels(new LazyPanels(this))
+    , m_folding(new DockFolding(this))
 {
     setObjectName(u"workbench"_s);
     setAccessibleName(tr("Workbench"));
@@ -95,6 +101,11 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
     addPanels(workspace);
     leadToInspector();
     leadToProblems(*workspace);
+    addFolding();
+    m_canvas->setLivingCommands([this] { return subjectCommands(); });
+    connect(m_canvas->viewModel(), &CanvasViewModel::healthWanted, this, [this] {
+        reveal(u"health"_s);
+    });
     arrange();
     connect(m_canvas, &CanvasView::drawn, m_panels, &LazyPanels::followPicture);
     connect(&workspace->run, &RunController::activityChanged, this, [this, workspace] {
@@ -117,7 +128,10 @@ void Workbench::addPanels(Workspace *workspace)
     addCaption(addPanel(u"outline"_s,
         tr("Outline"),
         maker<OutlinePanel>(workspace, [this](auto *made) { connectOutline(made); })));
-    addCaption(addPanel(u"inspector"_s, tr("Inspector"), maker<InspectorPanel>(workspace)));
+    addCaption(addPanel(
+        u"inspector"_s, tr("Inspector"), maker<InspectorPanel>(workspace, [this](auto *made) {
+            made->setCommands([this] { return subjectCommands(); });
+        })));
     hideTitle(
         addPanel(u"problems"_s, tr("Problems"), maker<ProblemsPanel>(workspace, [this](auto *made) {
             connect(made, &ProblemsPanel::connectWanted, this, &Workbench::connectWanted);
@@ -130,11 +144,12 @@ void Workbench::addPanels(Workspace *workspace)
         maker<PreviewPanel>(workspace, [this](auto *made) { connectPreview(made); })));
     hideTitle(addPanel(u"text"_s, tr("Text", "panel"), maker<TextPanel>(workspace)));
     hideTitle(addPanel(u"health"_s, tr("Health"), maker<HealthPanel>(workspace, [this](auto *made) {
-        connectHealth(made);
+        made->setCommands([this] { return subjectCommands(); });
     })));
     hideTitle(addPanel(u"events"_s, tr("Events"), maker<EventsPanel>(workspace)));
     hideTitle(addPanel(u"logs"_s, tr("Logs"), maker<LogsPanel>(workspace)));
     hideTitle(addPanel(u"usage"_s, tr("Usage"), maker<UsagePanel>(workspace)));
+    hideTitle(addPanel(u"drills"_s, tr("Drills"), maker<DrillPanel>(workspace)));
 }
 
 void Workbench::connectPalette(PalettePanel *palette)
@@ -150,11 +165,35 @@ void Workbench::connectOutline(OutlinePanel *outline)
     connect(outline, &OutlinePanel::editRequested, m_canvas, &CanvasView::renameWanted);
 }
 
-void Workbench::connectHealth(HealthPanel *health)
+QList<QAction *> Workbench::subjectCommands() const
 {
-    QList<QAction *> commands = m_actions->actions();
-    commands.removeIf([](const QAction *it) { return !it->objectName().startsWith(u"cluster."); });
-    health->setCommands(commands);
+    QList<QAction *> commands;
+    for (const QString &id : subjectCommandIds(*m_workspace)) {
+        commands.append(m_actions->action(id));
+    }
+    return commands;
+}
+
+void Workbench::addFolding()
+{
+    QAction *fold = m_actions->add(
+        u"view.fold"_s, tr("Open or fold the &bottom panels"), Qt::CTRL | Qt::Key_J);
+    describe(fold, tr("Folds the panels below the canvas to their tabs, or opens them again"));
+    connect(
+        fold, &QAction::triggered, this, [this] { m_folding->setFolded(!m_folding->isFolded()); });
+    // An empty castle needs the palette whole.
+    connect(
+        &m_workspace->session,
+        &DocumentSession::replaced,
+        this,
+        [this] {
+            const DocumentSession &session = m_workspace->session;
+            if (session.isReadable() && session.castle().groups.isEmpty()
+                && !m_workspace->live.isRunning()) {
+                m_folding->setFolded(true);
+            }
+        },
+        Qt::QueuedConnection);
 }
 
 void Workbench::connectPreview(PreviewPanel *preview)
@@ -250,7 +289,7 @@ void Workbench::arrange()
 // Health apart from the others, so that a row and its log are seen together.
 void Workbench::arrangeLiving()
 {
-    for (const QString &id : {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s}) {
+    for (const QString &id : {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s, u"drills"_s}) {
         QDockWidget *neighbour = dock(id == u"health" ? u"problems"_s : u"preview"_s);
         neighbour->isFloating() ? addDockWidget(Qt::BottomDockWidgetArea, dock(id))
                                 : tabifyDockWidget(neighbour, dock(id));
@@ -273,6 +312,7 @@ bool Workbench::restore(const QByteArray &layout)
 
 void Workbench::resetLayout()
 {
+    m_wasOpened = false;
     arrange();
     shareSpace();
 }
@@ -293,19 +333,19 @@ void Workbench::showEvent(QShowEvent *event)
 void Workbench::shareSpace()
 {
     const bool isNarrow = width() < 1200;
-    const bool isLow = height() < 640;
     resizeDocks({dock(u"palette"_s), dock(u"inspector"_s)},
         {isNarrow ? 190 : 212, isNarrow ? 264 : 296},
         Qt::Horizontal);
     resizeDocks({dock(u"problems"_s), dock(u"preview"_s)}, {1, 1}, Qt::Horizontal);
-    const int below = isLow ? 190 : 250;
-    resizeDocks({dock(u"problems"_s)}, {below}, Qt::Vertical);
+    if (!m_wasOpened) {
+        resizeDocks({dock(u"problems"_s)}, {1}, Qt::Vertical);
+    }
     if (!isComplete()) {
         return;
     }
-    // The palette as high as its tiles; the outline has the rest, and never less than a third.
-    const int column = height() - below;
-    const int palette = std::min(dock(u"palette"_s)->sizeHint().height(), column * 2 / 3);
+    // The palette as high as its tiles; the outline has the rest, and never less than a quarter.
+    const int column = height() - 40; // but the tabs below
+    const int palette = std::min(dock(u"palette"_s)->sizeHint().height(), column * 3 / 4);
     resizeDocks(
         {dock(u"palette"_s), dock(u"outline"_s)}, {palette, column - palette}, Qt::Vertical);
 }
@@ -330,6 +370,10 @@ void Workbench::reveal(const QString &id)
     QDockWidget *panel = dock(id);
     panel->show();
     panel->raise();
+    m_wasOpened |= dockWidgetArea(panel) == Qt::BottomDockWidgetArea;
+    if (isVisible()) {
+        m_folding->makeRoomFor(panel);
+    }
 }
 
 void Workbench::goTo(const QString &id)

@@ -13,7 +13,7 @@ class QDockWidget;
 namespace castello {
 
 class CanvasView;
-class HealthPanel;
+class DockFolding;
 class OutlinePanel;
 class PalettePanel;
 class PreviewPanel;
@@ -28,7 +28,7 @@ public:
     Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *parent = nullptr);
 
     [[nodiscard]] CanvasView *canvas() const { return m_canvas; }
-    /// Brings a panel to the front; `id` as its object name: `problems`, `run`.
+    /// Brings a panel to the front, and unfolds it; `id` as its object name: `problems`, `run`.
     void reveal(const QString &id);
     /// The same, and the keyboard goes there. The canvas is a panel here: `canvas`.
     void goTo(const QString &id);
@@ -58,9 +58,11 @@ private:
     void addPanels(Workspace *workspace);
     void connectPalette(PalettePanel *palette);
     void connectOutline(OutlinePanel *outline);
-    void connectHealth(HealthPanel *health);
+    /// What can be done with the monitor's subject, whether or not just now.
+    [[nodiscard]] QList<QAction *> subjectCommands() const;
     void connectPreview(PreviewPanel *preview);
     void leadToInspector();
+    void addFolding();
     void leadToProblems(const Workspace &workspace);
     void arrange();
     void arrangeLiving();
@@ -73,9 +75,12 @@ private:
     [[nodiscard]] Panel *panel(const QString &id);
 
     ActionRegistry *m_actions;
+    Workspace *m_workspace;
     CanvasView *m_canvas;
     LazyPanels *m_panels;
+    DockFolding *m_folding;
     QStringList m_panelIds;
+    bool m_wasOpened = false; ///< a panel at the bottom was asked for before the space was shared
     QByteArray m_layout; ///< to restore once there is room for it
     enum class Placement { None, Ours, Restored } m_placed = Placement::None;
 };

@@ -113,8 +113,8 @@ QString describe(const Lease &lease)
 std::unexpected<Error> refuse(const Lease &lease)
 {
     return failure(ErrorCode::Conflict,
-        Text::tr("%1; wait until that run is over. If that computer is gone, its word counts "
-                 "until %2")
+        Text::tr(
+            "%1; wait until that run is over. If that computer is gone, its lock holds until %2")
             .arg(describe(lease),
                 QLocale().toString(lease.until.toLocalTime(), QLocale::ShortFormat)));
 }

@@ -21,7 +21,7 @@ QString objectionTo(const Verification &found, Plan::Purpose purpose)
         return {};
     }
     return purpose == Plan::Purpose::Deploy
-        ? Text::tr("the run ended well, yet the world is not as the castle says; see the plan "
+        ? Text::tr("the run finished, but the cluster does not match the castle; see the plan "
                    "above and deploy again")
         : Text::tr("the run ended well, yet something of the castle is there again; see the plan "
                    "above and destroy again");
@@ -48,6 +48,16 @@ Async<Verification> verifyRun(SitePointer site, Plan done, std::stop_token stop)
         found.advice = left.advice.isEmpty() ? found.advice : left.advice;
     }
     found.objection = objectionTo(found, done.purpose);
+    co_return found;
+}
+
+Async<Verification> verifyAndNote(
+    SitePointer site, Plan done, Journal *journal, std::stop_token stop)
+{
+    auto found = co_await verifyRun(site, done, stop);
+    if (!found || !found->isGood()) {
+        (void)journal->noteUnverified(); // the person is told of the run, whatever the history says
+    }
     co_return found;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/engine/engine.h"
+#include "backends/run/journal.h"
 
 namespace castello {
 
@@ -20,6 +21,10 @@ struct Verification
 /// Reads back. A run is good when a second plan is empty and of what it destroyed nothing is left.
 /// Errors: as makePlan and findLeftovers.
 [[nodiscard]] Async<Verification> verifyRun(SitePointer site, Plan done, std::stop_token stop);
+
+/// The same; the journal, which outlives the call, is told when its run was not found good.
+[[nodiscard]] Async<Verification> verifyAndNote(
+    SitePointer site, Plan done, Journal *journal, std::stop_token stop);
 
 /// Whether a plan does nothing that another, which a person agreed to, does not, and leads to the
 /// same values: some of its steps may have become needless meanwhile, as when machines went on

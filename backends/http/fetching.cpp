@@ -50,7 +50,7 @@ Async<HttpResponse> fetchFrom(std::shared_ptr<const HttpTransport> http,
         }
     }
     co_return failure(ErrorCode::Unexpected,
-        QCoreApplication::translate("castello::Http", "%1 sends us in a circle; try again later.")
+        QCoreApplication::translate("castello::Http", "%1 redirects in a loop; try again later.")
             .arg(first));
 }
 

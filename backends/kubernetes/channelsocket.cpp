@@ -19,7 +19,11 @@ ChannelSocket::ChannelSocket(QAbstractSocket *socket)
     if (const auto *secure = qobject_cast<QSslSocket *>(socket)) {
         connect(secure, &QSslSocket::encryptedBytesWritten, this, &ChannelSocket::roomMade);
     }
-    connect(&m_pings, &QTimer::timeout, this, &ChannelSocket::ping);
+    connect(&m_pings, &QTimer::timeout, this, [this] {
+        if (!m_isPaused) { // else a server that has sent all and gone would answer with a reset
+            write({WebSocketMessage::Ping});
+        }
+    });
     m_pings.start(std::chrono::seconds(15));
 }
 
@@ -49,7 +53,6 @@ void ChannelSocket::close()
 
 void ChannelSocket::take(QByteArrayView bytes)
 {
-    m_unansweredPings = 0;
     for (const WebSocketMessage &message : m_reader.take(bytes)) {
         if (message.opcode == WebSocketMessage::Ping) {
             write({WebSocketMessage::Pong, message.payload});
@@ -76,15 +79,6 @@ void ChannelSocket::read()
     if (!m_isPaused) {
         take(m_socket->readAll());
     }
-}
-
-void ChannelSocket::ping()
-{
-    // A server that cannot get rid of what we sent reads no ping either.
-    if (!m_isPaused && hasRoom() && ++m_unansweredPings > 4) {
-        m_socket->abort();
-    }
-    write({WebSocketMessage::Ping});
 }
 
 Async<void> openChannels(KubernetesRoute route,

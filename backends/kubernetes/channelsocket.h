@@ -11,8 +11,9 @@ class QAbstractSocket;
 
 namespace castello {
 
-/// Kubernetes' streams over one WebSocket: the first byte of a message is its channel. Ends a
-/// connection that answers no ping. Source: k8s.io/apimachinery pkg/util/httpstream/wsstream.
+/// Kubernetes' streams over one WebSocket: the first byte of a message is its channel. Pings keep
+/// it open and let TCP notice a lost server; no pong is awaited, since one whose command reads no
+/// input sends none. Source: k8s.io/apimachinery pkg/util/httpstream/wsstream.
 class ChannelSocket : public QObject
 {
     Q_OBJECT
@@ -41,12 +42,10 @@ Q_SIGNALS:
 private:
     void write(const WebSocketMessage &message);
     void read();
-    void ping();
 
     QAbstractSocket *m_socket;
     WebSocketReader m_reader;
     QTimer m_pings;
-    int m_unansweredPings = 0;
     bool m_isPaused = false;
 };
 

@@ -39,6 +39,8 @@ public:
         m_time = QDateTime::fromString(line.value("time"_L1).toString(), Qt::ISODateWithMs);
         if (event == "run-begins"_L1) {
             begin(line);
+        } else if (event == "unverified"_L1 && !m_runs.isEmpty()) {
+            m_runs.last().outcome = RunRecord::Outcome::Unverified;
         } else if (m_runs.isEmpty() || !m_time.isValid()) {
             return; // of no run that we know
         } else if (event == "step-begins"_L1) {
@@ -73,6 +75,9 @@ private:
                                                                : Plan::Purpose::Deploy;
         run.castleName = line.value("castleName"_L1).toString();
         run.began = m_time;
+        const QDateTime wallTime
+            = QDateTime::fromString(line.value("wallTime"_L1).toString(), Qt::ISODateWithMs);
+        run.wallTime = wallTime.isValid() ? wallTime : m_time;
         run.plannedSteps = line.value("steps"_L1).toInt();
         m_runs.append(run);
         m_begun.clear();
@@ -133,7 +138,9 @@ QList<RunRecord> readLatestRuns(const QString &folder, qsizetype finished)
     for (const QString &name : names.first(std::min(finished, names.size()))) {
         runs += readFile(past.filePath(name));
     }
-    std::ranges::stable_sort(runs, std::ranges::greater(), &RunRecord::began);
+    std::ranges::stable_sort(runs, std::ranges::greater(), [](const RunRecord &run) {
+        return std::pair(run.wallTime, run.began);
+    });
     return runs;
 }
 

@@ -25,6 +25,7 @@ struct RunRecord
         Complete,
         Cancelled,
         Failed,
+        Unverified, ///< every step succeeded, and reading back did not confirm it
         Open, ///< no end was written: it is on, or it was interrupted
     };
     QString id;
@@ -32,6 +33,7 @@ struct RunRecord
     QString castleName; ///< empty in journals of older versions
     QDateTime began; ///< by the run's clock, which in the lab is faster than life
     QDateTime ended; ///< of the last thing that was written
+    QDateTime wallTime; ///< when it began by the computer's clock; `began` in older journals
     Outcome outcome = Outcome::Open;
     int plannedSteps = 0;
     QList<StepTrace> steps; ///< that were begun, in that order

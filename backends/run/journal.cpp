@@ -139,6 +139,7 @@ Result<void> Journal::beginRun(const Plan &plan)
         {u"castleName"_s, plan.castleName},
         {u"purpose"_s, plan.purpose == Plan::Purpose::Destroy ? u"destroy"_s : u"deploy"_s},
         {u"steps"_s, plan.steps.size()},
+        {u"wallTime"_s, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs)},
     });
 }
 
@@ -181,6 +182,14 @@ Result<void> Journal::endRun(const RunOutcome &outcome)
     return archive();
 }
 
+Result<void> Journal::noteUnverified() const
+{
+    DurableFile file;
+    return file.open(m_archived).and_then([&file] {
+        return file.append("{\"event\":\"unverified\"}");
+    });
+}
+
 Result<void> Journal::archive()
 {
     const QString name = QDir(m_folder).filePath(u"history/%1.jsonl"_s.arg(m_run));
@@ -188,6 +197,7 @@ Result<void> Journal::archive()
         return moved;
     }
     m_run.clear();
+    m_archived = name;
     return m_file.open(currentPath());
 }
 

@@ -48,6 +48,8 @@ public:
         const StepId &step, StepState state, const QString &message, const QString &detail = {});
     /// A complete run is moved to the history and its facts are forgotten.
     [[nodiscard]] Result<void> endRun(const RunOutcome &outcome);
+    /// Of the run that was just moved there: reading back did not confirm it.
+    [[nodiscard]] Result<void> noteUnverified() const;
 
     [[nodiscard]] std::optional<QString> fact(const StepId &step, const QString &key) const;
 
@@ -66,6 +68,7 @@ private:
     bool m_isUnfinished = false;
     Plan::Purpose m_purpose = Plan::Purpose::Deploy; ///< of the last run begun
     QString m_run; ///< id of the last run begun
+    QString m_archived; ///< path of the last run moved
     QHash<std::pair<StepId, QString>, QString> m_facts;
 };
 

@@ -157,7 +157,7 @@ Error tooLate(const Patience &patience, const QString &condition, const Error &e
 {
     const int limit = int(ceil<minutes>(patience.spent()).count());
     QString message = QCoreApplication::translate("castello::PlanRunner",
-        "given up after %n minute(s); look at the machine, then run again to go on from here",
+        "timed out after %n minute(s); check the machine, then run again to resume",
         nullptr,
         limit);
     QStringList state

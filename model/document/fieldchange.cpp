@@ -168,7 +168,7 @@ Result<void> tryOut(
     if (std::ranges::count_if(changed.diagnostics(), isClearSecret)
         > std::ranges::count_if(document.diagnostics(), isClearSecret)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("That looks like a secret; secrets never stand in a castle file"));
+            Text::tr("That looks like a secret; secrets never go in a castle file"));
     }
     for (const Diagnostic &finding : changed.diagnostics()) {
         if (!changed.castle() && finding.severity == Severity::Error

@@ -21,6 +21,11 @@ Result<AddedService> addHostAt(Castle &castle, const QString &target)
             GestureText::tr("A host stands by itself; drop it on the background"));
     }
     const HostRef host = addHost(castle, keyOf(target));
+    for (Group &group : castle.groups) {
+        if (group.hosts.isEmpty() && castle.hosts().size() == 1) {
+            place(castle, group, host);
+        }
+    }
     return AddedService {GestureText::tr("Add host %1").arg(host.host), hostPath(host)};
 }
 
@@ -31,6 +36,11 @@ Result<AddedService> addNetworkAt(Castle &castle, const QString &target)
             GestureText::tr("A network stands by itself; drop it on the background"));
     }
     const QString key = addNetwork(castle);
+    for (Group &group : castle.groups) {
+        if (group.addresses.isEmpty()) {
+            (void)connect(castle, group, key); // one that finds no room stays as it is
+        }
+    }
     return AddedService {GestureText::tr("Add network %1").arg(key), networkPath(key)};
 }
 
@@ -76,7 +86,7 @@ Result<AddedService> addMachines(Castle &castle, MachineRole role, const QString
 {
     if (role == MachineRole::ControlPlane && hasControlPlanes(castle)) {
         return failure(ErrorCode::Conflict,
-            GestureText::tr("The control planes are there already; change how many they are"));
+            GestureText::tr("Control planes already exist; change their count"));
     }
     const auto destination = destinationOf(castle, target);
     if (!destination) {
@@ -230,6 +240,24 @@ Result<Addition> addFromPalette(const Castle &castle, PaletteKind kind, const QS
     Castle after = castle;
     const auto added = add(after, kind, target);
     return additionOf(castle, after, added);
+}
+
+Result<DocumentChange> addSmallCluster(const Castle &castle)
+{
+    Castle after = castle;
+    for (const PaletteKind kind : {PaletteKind::Host,
+             PaletteKind::Network,
+             PaletteKind::ControlPlanes,
+             PaletteKind::Workers}) {
+        if (const auto added = add(after, kind, {}); !added) {
+            return std::unexpected(added.error());
+        }
+    }
+    setCount(after, after.groups.last(), 2);
+    if (after.cluster.endpoint == Endpoint()) {
+        after.cluster.endpoint.vip = freeAddress(after, after.networks.firstKey());
+    }
+    return changeBetween(GestureText::tr("Add a small cluster"), castle, after);
 }
 
 Result<Addition> duplicateItem(const Castle &castle, const QString &path)

@@ -16,8 +16,8 @@ std::unexpected<Error> notMachines()
 
 std::unexpected<Error> noNetwork()
 {
-    return failure(
-        ErrorCode::InvalidInput, GestureText::tr("That is no network; end the connection on one"));
+    return failure(ErrorCode::InvalidInput,
+        GestureText::tr("That is not a network; end the connection on one"));
 }
 
 } // namespace

@@ -43,10 +43,14 @@ struct Addition
 /// Adds an item with the next free name, addresses and ids; what it needs and is not there yet (a
 /// provider for a host, a version for Flux) comes with it. `target` is the item that it was dropped
 /// on: machines dropped on a host are placed there, dropped on a network are connected to it; empty
-/// = the background. With exactly one host or network in the castle, machines take it unasked.
-/// Errors: Conflict (there can be only one, and it is there), InvalidInput (does not go there).
+/// = the background. With exactly one host or network in the castle, machines take it unasked; a
+/// new network, and the first host, take those that have none. Errors: Conflict (there can be only
+/// one, and it is there), InvalidInput (does not go there).
 [[nodiscard]] Result<Addition> addFromPalette(
     const Castle &castle, PaletteKind kind, const QString &target = {});
+
+/// One host and one network with three control planes and two workers. Errors: as addFromPalette.
+[[nodiscard]] Result<DocumentChange> addSmallCluster(const Castle &castle);
 
 /// Gives a group (of `item`, a group or one of its machines) a free range of addresses in a
 /// network, and its hosts' providers a name for it. Errors: InvalidInput, Conflict (is connected;

@@ -30,7 +30,7 @@ Result<DocumentChange> placeOnHost(const Castle &castle, const QString &item, co
     Castle after = castle;
     Group *group = groupOfItem(after, item);
     if (!group) {
-        return failure(ErrorCode::InvalidInput, GestureText::tr("Only machines live on a host"));
+        return failure(ErrorCode::InvalidInput, GestureText::tr("Only machines go on a host"));
     }
     if (!castle.providers.contains(host.provider)) {
         return failure(ErrorCode::InvalidInput,

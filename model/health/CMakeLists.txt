@@ -3,6 +3,7 @@
 target_sources(castello_model PRIVATE
     assess.cpp
     castleevent.cpp
+    drill.cpp
     fluxhealth.cpp
     healthitem.cpp
     healthreport.cpp

@@ -30,7 +30,7 @@ HealthItem fluxItem(
     }
     const ObjectCondition ready = findCondition(object[u"status"], u"Ready");
     const QString consequence
-        = Text::tr("Changes in Git do not reach the cluster through it; what runs goes on.");
+        = Text::tr("Changes in Git are not applied through it; what is running stays up.");
     if (object[u"spec"][u"suspend"].toBool()) {
         item.set(HealthState::Suspended,
             u"Suspended"_s,
@@ -51,8 +51,8 @@ HealthItem fluxItem(
             ready.reason,
             ready.message,
             diagnose(Trouble {type, ready.reason, ready.message})
-                .value_or(Diagnosis {Text::tr("Flux cannot bring it about."),
-                    Text::tr("Mend what the message names, then run “castello flux reconcile”.")}));
+                .value_or(Diagnosis {Text::tr("Flux cannot reconcile it."),
+                    Text::tr("Fix what the message names, then run “castello flux reconcile”.")}));
         item.consequence = consequence;
         item.since = ready.since;
     }

@@ -78,16 +78,15 @@ HealthItem hostItem(
         item.set(State::Unknown,
             u"Unseen"_s,
             {},
-            {Text::tr("Its provider does not tell how it is."),
-                Text::tr("Mend the provider first.")});
-        item.consequence = Text::tr("Its machines run on.");
+            {Text::tr("Its provider reports no status."), Text::tr("Fix the provider first.")});
+        item.consequence = Text::tr("Its machines stay up.");
     } else {
         item.set(State::Degraded,
             u"CutOff"_s,
             {},
             {Text::tr("The host is cut off from the other hosts."),
                 Text::tr("See that the hosts reach each other again.")});
-        item.consequence = Text::tr("Its machines run on, and their VMs cannot be changed.");
+        item.consequence = Text::tr("Its machines stay up, but their VMs cannot be changed.");
     }
     return item;
 }
@@ -127,7 +126,7 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
             {isUnseen ? Text::tr("Neither the machine nor its provider answers.")
                       : Text::tr("The VM runs, and Talos does not answer: it starts, hangs, or has "
                                  "lost its network."),
-                isUnseen ? Text::tr("Mend the provider first.")
+                isUnseen ? Text::tr("Fix the provider first.")
                          : Text::tr("Open its console; if it hangs, restart it.")});
     } else if (!object.isEmpty() && !ready.isTrue()) {
         const auto kubelet = std::ranges::find(machine.services, u"kubelet"_s, &TalosService::id);
@@ -289,7 +288,7 @@ HealthItem kubernetesItem(const ObservedCastle &seen, const EtcdVotes &votes)
             u"ListFailed"_s,
             seen.listTroubles.first().toString(),
             {Text::tr("The API does not list one kind of objects."),
-                Text::tr("Mend the controller or webhook that the message names.")});
+                Text::tr("Fix the controller or webhook that the message names.")});
         item.consequence
             = Text::tr("Objects of that kind are missing here, or are as they were last seen.");
     }
@@ -301,7 +300,7 @@ HealthItem kubernetesItem(const ObservedCastle &seen, const EtcdVotes &votes)
         isSilence(error) ? u"Unreachable"_s : u"Refused"_s,
         error.toString(),
         !votes.mayHaveQuorum()
-            ? Diagnosis {Text::tr("etcd has no quorum."), Text::tr("Mend etcd first.")}
+            ? Diagnosis {Text::tr("etcd has no quorum."), Text::tr("Fix etcd first.")}
             : Diagnosis {
                   Text::tr("No API server runs, or the endpoint does not lead to one from here."),
                   Text::tr("The log of kube-apiserver on a control plane says which.")});
@@ -316,7 +315,7 @@ QString EtcdVotes::toText() const
 {
     const bool isLastChance = (well.size() - 1) * 2 <= members.size();
     const QString form = !hasQuorum()
-        ? Text::tr("etcd has %1 of %2 votes and no quorum: the Kubernetes API is away.")
+        ? Text::tr("etcd has %1 of %2 votes and no quorum: the Kubernetes API is down.")
         : isLastChance
         ? Text::tr("etcd has %1 of %2 votes: quorum holds, and is lost with one more.")
         : Text::tr("etcd has %1 of %2 votes: quorum holds.");

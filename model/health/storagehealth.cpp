@@ -91,7 +91,7 @@ QList<HealthItem> longhornDisks(const InspectedMachine &machine, const QJsonObje
             item.set(HealthState::Degraded,
                 room.reason,
                 room.message,
-                {Text::tr("Longhorn's disk is full, or all of it is promised to replicas."),
+                {Text::tr("Longhorn's disk is full, or fully reserved for replicas."),
                     Text::tr("Delete snapshots or volumes, or enlarge the data disk of its group "
                              "and deploy.")});
             item.consequence
@@ -149,7 +149,7 @@ HealthItem volumeItem(
             = std::clamp<qsizetype>(places.size() - lost.size(), 1, std::max(wanted - 1, 1));
         item.consequence
             = (left == 1
-                      ? Text::tr("Its data has no copy: it is lost with the last replica.")
+                      ? Text::tr("It has no redundancy: the data is lost with the last replica.")
                       : Text::tr("At most %1 of %2 replicas hold its data.").arg(left).arg(wanted))
             + usersOf(volume);
         item.since = robustness == u"degraded" ? timeOf(status[u"lastDegradedAt"]) : QDateTime();

@@ -127,7 +127,7 @@ Result<LogSource> findContainer(const ObservedCastle &seen, const QString &name)
             });
             for (const QJsonObject &pod : std::as_const(workload.pods)) {
                 for (const LogSource &container : logsOfPod(pod)) {
-                    if ((wanted.isEmpty() || wanted == container.name)
+                    if (container.name == (wanted.isEmpty() ? logsOfPod(pod).first().name : wanted)
                         && isRunningIn(pod, container.name) && !seen.isDown(container.machine)) {
                         return container;
                     }

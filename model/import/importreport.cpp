@@ -62,7 +62,7 @@ QString titleOf(ImportNote::Kind kind)
     case ImportNote::Kind::PassedBy:
         break;
     }
-    return ImportText::tr("Passed by");
+    return ImportText::tr("Skipped");
 }
 
 void ImportReport::add(const ImportNote &note)

@@ -19,6 +19,7 @@ target_sources(castello_model PRIVATE
     planjson.cpp
     planner.cpp
     plannotes.cpp
+    plansummary.cpp
     plantime.cpp
     removalsteps.cpp
     runevent.cpp

@@ -29,7 +29,7 @@ const QList<FailureSignature> &signatures()
         {{},
             R"(\[Talos: ([^\]]*, )?time\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The machine cannot set its clock, and without the time it joins nobody."),
+                "The machine cannot sync its clock, so it cannot join the cluster."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Let it reach a time server (UDP 123; since Talos v1.14 also TCP 4460), or name "
                 "one of yours under “ntp” of its "
@@ -52,8 +52,8 @@ const QList<FailureSignature> &signatures()
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "A service or container fails on the machine."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Its own last words are shown; look first at the castle's patches, sysctls and "
-                "memory.")},
+                "Its last messages are shown; check the castle's patches, sysctls and memory "
+                "first.")},
         {{},
             R"(\n(\S+ \[ContainerCreating|kubelet \[Preparing))",
             QT_TRANSLATE_NOOP(
@@ -119,11 +119,10 @@ const QList<FailureSignature> &signatures()
         {{StepKind::AwaitMaintenance},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The VM runs, and Talos is not heard at its planned address."),
+                "The VM is running, but Talos does not answer at its planned address."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Open the VM's console. Talos shows no address or another one: its network or VLAN "
-                "leads elsewhere. It starts over and over: the processor type is too old for "
-                "it.")},
+                "Open the VM's console. If Talos shows no address or a different one, its network "
+                "or VLAN is wrong. If it keeps rebooting, the CPU type is too old.")},
         {{StepKind::AwaitTalos},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
@@ -150,22 +149,22 @@ const QList<FailureSignature> &signatures()
         {{StepKind::CordonAndDrain},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Pods may not leave: a disruption budget asks for more of them than run "
+                "Pods cannot be evicted: a disruption budget needs more of them than run "
                 "elsewhere."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Add a machine first, or relax the budget of the pod that is named.")},
         {{StepKind::ShutDownVm},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The machine does not end: something on it is still being unmounted."),
+                "The machine does not shut down: something is still being unmounted."),
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "Look at its console; run again when it has ended.")},
         {{StepKind::InstallFlux, StepKind::ConnectFlux, StepKind::AwaitFlux},
             "",
-            QT_TRANSLATE_NOOP("castello::Diagnosis", "Flux did not get it done in time."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "Flux did not reconcile in time."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The last words of the step are Flux's own. Often something outside is missing: an "
-                "image, a name on the web that leads to the castle, an address to give away.")},
+                "The step's last message is from Flux. Often something external is missing: an "
+                "image, a DNS name that points to the castle, a free address.")},
     };
     return known;
 }
@@ -206,7 +205,7 @@ const QList<FailureSignature> &workloadSignatures()
             R"(\[(CrashLoopBackOff|Error|StartError|RunContainerError|CreateContainerError)\])",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "The container exits right after it starts."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The log of its previous run (“castello logs --previous”) says why; mend its "
+                "The log of its previous run (“castello logs --previous”) says why; fix its "
                 "settings or its image.")},
         {{},
             R"(\[Unschedulable\].*PersistentVolumeClaim)",
@@ -244,16 +243,16 @@ const QList<FailureSignature> &workloadSignatures()
                 "there.")},
         {{},
             R"(\[(BuildFailed|ArtifactFailed|ReconciliationFailed))",
-            QT_TRANSLATE_NOOP("castello::Diagnosis", "What stands in Git cannot be applied."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "What is in Git cannot be applied."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Mend the file that the message names, or revert the last commit; “castello flux "
+                "Fix the file that the message names, or revert the last commit; “castello flux "
                 "doctor” checks the repository.")},
         {{},
             R"(\[(HealthCheckFailed|InstallFailed|UpgradeFailed|RollbackSucceeded|RetriesExceeded))",
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "What Flux applied did not become ready in time."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Mend the workload that the message names, then run “castello flux reconcile”.")},
+                "Fix the workload that the message names, then run “castello flux reconcile”.")},
     };
     return known;
 }
@@ -296,7 +295,7 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
     return Diagnosis {
         translated(QT_TRANSLATE_NOOP("castello::Diagnosis", "The cause is not known.")),
         translated(QT_TRANSLATE_NOOP(
-            "castello::Diagnosis", "See what the step said, and the VM's console."))};
+            "castello::Diagnosis", "Check the step's messages and the VM's console."))};
 }
 
 std::optional<Diagnosis> diagnose(const Trouble &trouble)

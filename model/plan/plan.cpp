@@ -120,7 +120,12 @@ QString summaryText(const Plan &plan)
     }
     if (plan.isEmpty()) {
         return QCoreApplication::translate(
-            "castello::Planner", "No changes: the world is as the castle says.");
+            "castello::Planner", "No changes: everything is up to date.");
+    }
+    if (sum == PlanSummary()) {
+        return Text::tr("No machine is created, changed or destroyed; %n other step(s)",
+            nullptr,
+            int(plan.steps.size()));
     }
     return QCoreApplication::translate(
         "castello::Planner", "%1 to create, %2 to change, %3 to destroy")

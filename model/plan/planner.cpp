@@ -123,8 +123,7 @@ void addMachineChanges(PlanDraft &draft)
         draft.plan.machines.append(changeOf(draft, machine));
     }
     for (const MachineId &machine : draft.unwanted()) {
-        draft.plan.machines.append(
-            deletionOf(draft, machine, Text::tr("the castle does not ask for it any more")));
+        draft.plan.machines.append(deletionOf(draft, machine, Text::tr("removed from the castle")));
     }
 }
 

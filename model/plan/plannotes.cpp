@@ -138,10 +138,10 @@ void addLossNotes(PlanDraft &draft)
     const auto &longhorn = draft.castle.components.longhorn;
     const qsizetype going = goingWithCopies(draft);
     if (draft.plan.purpose == Plan::Purpose::Deploy && longhorn && going >= longhorn->replicas) {
-        draft.plan.notes.append(Text::tr(
-            "%1 machines that may hold data go in one run, and Longhorn keeps %2 copies: a "
-            "volume that has all of them there is lost. Take fewer away at a time, and "
-            "wait until Longhorn has copied")
+        draft.plan.notes.append(
+            Text::tr("%1 machines that may hold data are removed in one run, and Longhorn keeps %2 "
+                     "replicas: a volume with all of them there is lost. Remove fewer at a time, "
+                     "and wait until Longhorn has rebuilt")
                 .arg(going)
                 .arg(longhorn->replicas));
     }

@@ -37,7 +37,7 @@ void checkImage(const QString &app, const QString &image, const QString &follow,
     } else if (follow.isEmpty() && !isPinned(image)) {
         findings.warning("app-image",
             path,
-            Text::tr("“%1” has no version, and may be another image at the next birth").arg(image),
+            Text::tr("“%1” has no version, and may be another image at the next deploy").arg(image),
             Text::tr("Add the version: %1:1.4.").arg(image.section(u':', 0, 0)));
     }
 }
@@ -116,17 +116,17 @@ void checkHost(const Castle &castle,
     if (!isDnsName(name) || IpAddress::parse(name)) {
         findings.error("app-host",
             path,
-            Text::tr("“%1” is no name on the web").arg(name),
+            Text::tr("“%1” is not a valid host name").arg(name),
             Text::tr("Write a name, without https:// and without a path."));
     } else if (hosts.contains(name)) {
         findings.error("app-host",
             path,
-            Text::tr("%1 leads to “%2” already").arg(name, hosts.value(name)),
-            Text::tr("Give each application a name of its own on the web."));
+            Text::tr("%1 already routes to “%2”").arg(name, hosts.value(name)),
+            Text::tr("Give each application its own host name."));
     } else if (!castle.components.traefik) {
         findings.error("app-host",
             path,
-            Text::tr("Nothing leads people to %1: the castle has no ingress").arg(name),
+            Text::tr("No ingress serves %1: the castle has none").arg(name),
             Text::tr("Add components.traefik, and free addresses of a network as "
                      "components.metallb.pool."),
             bring(castle, PaletteKind::Ingress));
@@ -193,7 +193,7 @@ void checkGateway(const Castle &castle, Findings &findings)
         if (!isDnsName(host.sliced(isWildcard ? 2 : 0)) || IpAddress::parse(host)) {
             findings.error("app-host",
                 place,
-                Text::tr("“%1” is no name on the web").arg(host),
+                Text::tr("“%1” is not a valid host name").arg(host),
                 Text::tr("Write a name, without https:// and without a path."));
         } else if (isWildcard && has.certManager
             && has.certManager->challenge == AcmeChallenge::Http) {

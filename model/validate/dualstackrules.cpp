@@ -43,14 +43,14 @@ void checkNetworkIpv6(const Castle &castle, Findings &findings)
         if (network.ipv6 && !isPair) {
             findings.error("ipv6-network",
                 path + QStringList {u"ipv6"_s},
-                Text::tr("%1 cannot be the IPv6 half of %2")
+                Text::tr("%1 cannot be the IPv6 subnet of %2")
                     .arg(network.ipv6->toString(), network.cidr.toString()),
                 Text::tr("The network itself has IPv4 addresses, and this one is a /64 or "
                          "larger, for example fd00:1::/64."));
         } else if (gateway && (!isPair || !network.ipv6->contains(*gateway))) {
             findings.error("gateway-outside",
                 gatewayPath,
-                Text::tr("The gateway %1 is not in the network's IPv6 half")
+                Text::tr("The gateway %1 is not in the network's IPv6 subnet")
                     .arg(gateway->toString()),
                 Text::tr("Write the address that your router has there, or nothing where "
                          "the router tells it by itself."));
@@ -75,7 +75,7 @@ void checkDualStack(const Castle &castle, Findings &findings)
         if (isIpv6(first) || !isIpv6(second)) {
             findings.error("ipv6-network",
                 {u"cluster"_s, key + u"Ipv6"_s},
-                Text::tr("%1 cannot be the IPv6 half of %2")
+                Text::tr("%1 cannot be the IPv6 subnet of %2")
                     .arg(second.toString(), first.toString()),
                 Text::tr("cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.")
                     .arg(key));

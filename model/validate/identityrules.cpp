@@ -47,7 +47,7 @@ void checkRemote(const QString &key, const GitRepository &repository, Findings &
         if (repository.remote.contains(kExampleGitHost)) {
             findings.warning("git-remote-example",
                 {u"gitops"_s, key, u"remote"_s},
-                Text::tr("This remote is an example; write your repository's"));
+                Text::tr("This remote is an example; enter the address of your own repository"));
         }
         return;
     }

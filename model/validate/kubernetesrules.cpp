@@ -122,8 +122,7 @@ void checkPodNetwork(const Castle &castle, Findings &findings)
         const QStringList path {u"cluster"_s, u"kubeProxy"_s};
         findings.error("kube-proxy-missing",
             path,
-            Text::tr("Without kube-proxy nothing leads services to their pods: "
-                     "flannel does not"),
+            Text::tr("Without kube-proxy nothing routes services to their pods: flannel does not"),
             {},
             quickfix::write(path, u"true"_s));
     }

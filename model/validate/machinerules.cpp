@@ -98,10 +98,11 @@ void checkControlPlanes(const Castle &castle, Findings &findings)
     } else if (count % 2 == 0) {
         findings.warning("control-planes-even",
             path,
-            Text::tr("%n control planes bear no more failures than one fewer; take an odd number",
+            Text::tr(
+                "%n control planes tolerate no more failures than one fewer; use an odd number",
                 nullptr,
                 count),
-            Text::tr("etcd works while more than half of its members do: %1 of %2 must live.")
+            Text::tr("etcd needs a majority of its members: %1 of %2 must be up.")
                 .arg(count / 2 + 1)
                 .arg(count),
             quickfix::makeControlPlanesOdd(castle, last));
@@ -127,7 +128,7 @@ void checkFailureDomains(const Castle &castle, Findings &findings)
     if (count >= 3 && hosts.size() == 1 && choices > 1) {
         findings.warning("control-planes-on-one-host",
             {u"groups"_s, last->key, u"hosts"_s},
-            Text::tr("All control planes live on %1; when it is gone, so is the cluster")
+            Text::tr("All control planes are on %1; if it fails, so does the cluster")
                 .arg(*hosts.cbegin()),
             Text::tr("The castle has %n host(s). With the control planes on several of "
                      "them etcd bears the loss of one.",
@@ -144,7 +145,7 @@ void checkHosts(const Castle &castle, Findings &findings)
         if (group.hosts.isEmpty()) {
             findings.error("hosts-missing",
                 path,
-                Text::tr("“%1” has no host to live on; name one, for example [home/%2]")
+                Text::tr("“%1” has no host; name one, for example [home/%2]")
                     .arg(group.key, kindsOf(castle).first()->usualHost),
                 {},
                 quickfix::placeGroup(castle, group.key));

@@ -42,6 +42,7 @@ qt_add_qml_module(castello_canvas
         painting/viewpicture.h painting/viewpicture.cpp
         models/viewportproxymodel.h models/viewportproxymodel.cpp
     QML_FILES
+        AttentionChip.qml
         Backdrop.qml
         Badge.qml
         Canvas.qml
@@ -69,6 +70,7 @@ qt_add_qml_module(castello_canvas
         NetworkBus.qml
         ProblemMark.qml
         ServiceCard.qml
+        StartButton.qml
         StateMark.qml
         TextButton.qml
         Tones.qml

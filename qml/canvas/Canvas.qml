@@ -94,12 +94,23 @@ Item {
         onProblemsWanted: root.canvas.problemsWanted()
         onProviderWanted: root.canvas.providerWanted()
         onSampleWanted: root.canvas.sampleWanted()
+        onSmallClusterWanted: root.canvas.addSmallCluster()
     }
 
-    Legend {
-        entries: root.canvas.legend
+    Row {
+        spacing: Theme.gap
         x: Theme.wideGap
         y: Theme.wideGap
+
+        AttentionChip {
+            count: root.canvas.attentionCount
+
+            onClicked: root.canvas.healthWanted()
+        }
+
+        Legend {
+            entries: root.canvas.legend
+        }
     }
 
     Minimap {

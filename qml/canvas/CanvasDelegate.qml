@@ -28,6 +28,7 @@ Item {
     readonly property bool detailed: canvas.viewport.isDetailed
     readonly property int inkScale: canvas.viewport.inkScale
     readonly property real hairline: canvas.viewport.hairline
+    readonly property bool troubled: mark >= CanvasLook.Mark.Square
     /// Whether the item tells a state at all.
     property bool hasState: mark !== CanvasLook.Mark.None
 

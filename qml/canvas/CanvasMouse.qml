@@ -89,10 +89,7 @@ Item {
 
         onWheel: event => {
             const isTouchPad = event.device.type === PointerDevice.TouchPad;
-            if (isTouchPad && !(event.modifiers & Qt.ControlModifier))
-                root.viewport.panBy(Qt.point(event.pixelDelta.x, event.pixelDelta.y));
-            else
-                root.viewport.zoomAbout(point.position, Math.pow(1.0015, event.angleDelta.y));
+            root.viewport.turnWheel(point.position, event.angleDelta, isTouchPad ? event.pixelDelta : Qt.point(0, 0), event.modifiers);
         }
     }
 }

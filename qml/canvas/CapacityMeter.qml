@@ -63,7 +63,7 @@ Item {
         Hatching {
             anchors.left: ours.right
             color: root.capacity.isExceeded ? Theme.error : Theme.ok
-            contentsScale: root.inkScale
+            magnification: root.inkScale
             height: parent.height
             visible: root.capacity.planned > 0
             width: Math.max(3, parent.width * root.capacity.planned) // a little is seen, too

@@ -10,6 +10,8 @@ Row {
     id: root
 
     required property int count
+    /// The count, or how many of it are on this host.
+    required property string label
     required property string groupName
     required property int inkScale
 
@@ -21,7 +23,7 @@ Row {
     Accessible.name: qsTr("%n machine(s) in %1", "", count).arg(groupName)
 
     InkButton {
-        tip: qsTr("One machine less in %1").arg(root.groupName)
+        tip: qsTr("Remove a machine from %1").arg(root.groupName)
         enabled: root.count > 0
         inkScale: root.inkScale
         mark: CanvasLook.Mark.Minus
@@ -35,12 +37,12 @@ Row {
         color: Theme.text
         font.weight: Font.DemiBold
         horizontalAlignment: Text.AlignHCenter
-        text: root.count
+        text: root.label
         width: Math.max(22, implicitWidth + 6)
     }
 
     InkButton {
-        tip: qsTr("One machine more in %1").arg(root.groupName)
+        tip: qsTr("Add a machine to %1").arg(root.groupName)
         inkScale: root.inkScale
         mark: CanvasLook.Mark.Plus
         objectName: "more." + root.groupName

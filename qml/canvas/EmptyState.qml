@@ -20,6 +20,8 @@ Column {
     /// The hosts of a real provider were asked for.
     signal providerWanted
 
+    /// A cluster to begin with was asked for.
+    signal smallClusterWanted
     /// The sample was asked for.
     signal sampleWanted
 
@@ -56,28 +58,39 @@ Column {
         font.pixelSize: Theme.textSize
         horizontalAlignment: Text.AlignHCenter
         lineHeight: 1.25
-        text: root.isReadable ? qsTr("Drag a host from the palette to here, then control planes and workers onto it. With the keyboard: choose a tile and press Enter.") : qsTr("The problems say where it is wrong. Once that is corrected in the text, the castle is drawn here.")
+        text: root.isReadable ? qsTr("Begin in one of these ways, or click the tiles of the palette.") : qsTr("Problems shows what is wrong. Fix it in the text, and the castle is drawn here.")
         width: root.width
         wrapMode: Text.WordWrap
         Accessible.ignored: true
     }
 
-    TextButton {
-        anchors.horizontalCenter: parent?.horizontalCenter
-        objectName: "connectProvider"
-        text: qsTr("Connect to your %1").arg(root.providerTitle)
-        tip: text
+    StartButton {
+        isPrimary: true
+        note: qsTr("One host, three control planes, two workers")
+        objectName: "smallCluster"
+        text: qsTr("Small cluster")
         visible: root.isReadable
+        width: root.width
+
+        onClicked: root.smallClusterWanted()
+    }
+
+    StartButton {
+        note: qsTr("Connects to your server and draws its hosts")
+        objectName: "connectProvider"
+        text: qsTr("From my %1").arg(root.providerTitle)
+        visible: root.isReadable
+        width: root.width
 
         onClicked: root.providerWanted()
     }
 
-    TextButton {
-        anchors.horizontalCenter: parent?.horizontalCenter
+    StartButton {
+        note: qsTr("Six machines with Longhorn and Flux, ready to rehearse")
         objectName: "openSample"
-        text: qsTr("Or open the sample castle")
-        tip: qsTr("Open the sample castle")
+        text: qsTr("Sample")
         visible: root.isReadable
+        width: root.width
 
         onClicked: root.sampleWanted()
     }

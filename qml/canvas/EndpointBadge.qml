@@ -14,8 +14,8 @@ CanvasDelegate {
     Rectangle {
         anchors.fill: parent
         antialiasing: root.detailed
-        border.color: root.selected ? Theme.accent : Theme.border
-        border.width: root.selected ? 2 : 1
+        border.color: root.troubled ? Tones.color(root.tone) : root.selected ? Theme.accent : Theme.border
+        border.width: root.selected || root.troubled ? 2 : 1
         color: Theme.surface
         radius: height / 2
     }
@@ -30,11 +30,19 @@ CanvasDelegate {
 
                 anchors.verticalCenter: parent.verticalCenter
                 color: Theme.accentText
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 height: 12
                 icon: root.icon
+                visible: !root.troubled
                 width: 12
                 x: 8
+            }
+
+            StateMark {
+                anchors.centerIn: picture
+                magnification: root.inkScale
+                mark: root.mark
+                tone: root.tone
             }
 
             CanvasText {
@@ -53,7 +61,7 @@ CanvasDelegate {
                 anchors.right: parent.right
                 anchors.rightMargin: 3
                 anchors.verticalCenter: parent.verticalCenter
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 problem: root.problem
             }
         }

@@ -40,7 +40,7 @@ CanvasDelegate {
 
                 anchors.verticalCenter: name.verticalCenter
                 color: Theme.accent
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 height: 11
                 icon: root.icon
                 width: 11
@@ -63,14 +63,14 @@ CanvasDelegate {
                 anchors.leftMargin: 8
                 anchors.right: stepper.left
                 anchors.verticalCenter: name.verticalCenter
-                text: root.lines.join(" · ")
+                text: root.count < 0 ? root.lines.join(" · ") : ""
             }
 
             ProblemMark {
                 anchors.right: stepper.left
                 anchors.rightMargin: 8
                 anchors.verticalCenter: name.verticalCenter
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 problem: root.problem
             }
 
@@ -81,6 +81,7 @@ CanvasDelegate {
                 anchors.verticalCenter: name.verticalCenter
                 count: root.count
                 groupName: root.title
+                label: root.lines[0] ?? root.count.toString()
                 inkScale: root.inkScale
                 visible: root.count >= 0
 

@@ -30,7 +30,7 @@ CanvasDelegate {
                 id: picture
 
                 color: Theme.text
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 height: 16
                 icon: root.icon
                 width: 16
@@ -73,13 +73,13 @@ CanvasDelegate {
 
                 ProblemMark {
                     anchors.verticalCenter: parent.verticalCenter
-                    contentsScale: root.inkScale
+                    magnification: root.inkScale
                     problem: root.problem
                 }
 
                 StateMark {
                     anchors.verticalCenter: parent.verticalCenter
-                    contentsScale: root.inkScale
+                    magnification: root.inkScale
                     mark: root.mark
                     tone: root.tone
                     visible: root.hasState

@@ -28,7 +28,7 @@ ClickArea {
     MarkInk {
         anchors.centerIn: parent
         color: root.isHovered ? Theme.accentText : Theme.textMuted
-        contentsScale: root.inkScale
+        magnification: root.inkScale
         height: 10
         mark: root.mark
         width: 10

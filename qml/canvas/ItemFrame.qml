@@ -5,7 +5,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Castello.Theme
 
-/// The card behind an item: its border tells selection, plan and problems.
+/// The card behind an item: its border tells selection, plan and trouble.
 Rectangle {
     id: root
 
@@ -15,9 +15,9 @@ Rectangle {
 
     anchors.fill: parent
     antialiasing: item.detailed
-    border.color: item.selected ? Theme.accent : Theme.border
+    border.color: item.troubled ? Tones.color(item.tone) : item.selected ? Theme.accent : Theme.border
     border.pixelAligned: false // to the pixels of the view, not of the scene
-    border.width: (item.selected ? 2 : isDashed || !item.detailed ? 0 : 1) * item.hairline
+    border.width: (item.selected || item.troubled ? 2 : isDashed || !item.detailed ? 0 : 1) * item.hairline
     color: Theme.surface
     radius: Theme.radius
 
@@ -44,7 +44,7 @@ Rectangle {
 
                 anchors.fill: parent
                 color: Tones.color(root.tone)
-                contentsScale: Math.min(root.item.inkScale, longestSide / Math.max(root.width, root.height))
+                magnification: Math.min(root.item.inkScale, longestSide / Math.max(root.width, root.height))
                 visible: !root.item.current
             }
         }

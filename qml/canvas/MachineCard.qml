@@ -40,7 +40,7 @@ CanvasDelegate {
         StateMark {
             id: mark
 
-            contentsScale: root.inkScale
+            magnification: root.inkScale
             mark: root.mark
             tone: root.tone
             x: root.width - width - 9
@@ -48,7 +48,7 @@ CanvasDelegate {
         }
 
         ProblemMark {
-            contentsScale: root.inkScale
+            magnification: root.inkScale
             problem: root.problem
             x: root.width - width - 7
             y: root.height - height - 7

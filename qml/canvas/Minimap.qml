@@ -5,18 +5,19 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Castello.Theme
 
-/// The whole drawing, small; appears when not all of it is in view. Click or drag to go there.
+/// The whole drawing, small; appears when much of it is out of view, and a large canvas has room for it. Click or drag to go there.
 Chip {
     id: root
 
     required property CanvasViewModel canvas
     readonly property rect seen: canvas.viewport.visibleArea
     readonly property rect all: canvas.bounds
-    readonly property bool isAllSeen: seen.left <= all.left && seen.top <= all.top && seen.right >= all.right && seen.bottom >= all.bottom
+    readonly property real seenWidth: Math.max(Math.min(seen.right, all.right) - Math.max(seen.left, all.left), 0)
+    readonly property real seenHeight: Math.max(Math.min(seen.bottom, all.bottom) - Math.max(seen.top, all.top), 0)
 
     height: 110
     objectName: "minimap"
-    visible: !isAllSeen && !canvas.isEmpty
+    visible: 2 * seenWidth * seenHeight < all.width * all.height && seen.height * canvas.viewport.zoom > 3.5 * height && !canvas.isEmpty
     width: 170
 
     Accessible.role: Accessible.Graphic

@@ -48,7 +48,7 @@ CanvasDelegate {
 
                 anchors.verticalCenter: parent.verticalCenter
                 color: Theme.accentText
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 height: 16
                 icon: root.icon
                 width: 16
@@ -90,7 +90,7 @@ CanvasDelegate {
                 anchors.right: parent.right
                 anchors.rightMargin: root.endRoom
                 anchors.verticalCenter: parent.verticalCenter
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 problem: root.problem
             }
         }

@@ -27,7 +27,7 @@ CanvasDelegate {
 
                 anchors.verticalCenter: name.verticalCenter
                 color: Theme.accent
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 height: 15
                 icon: root.icon
                 width: 15
@@ -59,18 +59,17 @@ CanvasDelegate {
                 anchors.rightMargin: 12
                 anchors.top: parent.top
                 anchors.topMargin: 12
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 mark: root.mark
                 tone: root.tone
-                visible: root.problem === CanvasLook.Problem.None
             }
 
             ProblemMark {
+                anchors.bottom: parent.bottom
+                anchors.bottomMargin: 7
                 anchors.right: parent.right
                 anchors.rightMargin: 10
-                anchors.top: parent.top
-                anchors.topMargin: 10
-                contentsScale: root.inkScale
+                magnification: root.inkScale
                 problem: root.problem
             }
         }

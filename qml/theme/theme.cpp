@@ -56,7 +56,8 @@ int Theme::textSize() const
 
 int Theme::smallTextSize() const
 {
-    return qRound(textSize() * 0.87);
+    constexpr int kSmallestReadable = 11;
+    return std::max(qRound(textSize() * 0.87), kSmallestReadable);
 }
 
 } // namespace castello

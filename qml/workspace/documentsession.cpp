@@ -89,6 +89,7 @@ void DocumentSession::adopt(CastleDocument document, CanvasLayout layout)
     m_layout = std::move(layout);
     m_castle = m_document.castle().value_or(Castle());
     m_undo.clear();
+    Q_EMIT replaced();
     Q_EMIT pathChanged();
     Q_EMIT layoutChanged();
     Q_EMIT documentChanged();

@@ -75,6 +75,8 @@ public:
     [[nodiscard]] QUndoStack *undoStack() { return &m_undo; }
 
 Q_SIGNALS:
+    /// Another document was opened or started; before the other signals.
+    void replaced();
     /// Text, castle or diagnostics are others now.
     void documentChanged();
     void layoutChanged();

@@ -124,9 +124,35 @@ void LiveState::outdatePlan()
     }
 }
 
+void LiveState::setTroubles(
+    const QHash<QString, ItemState> &troubles, int attention, const Castle &castle)
+{
+    QHash<QString, ItemState> all = troubles;
+    const bool isOfMachines = std::ranges::contains(troubles.keys(), ItemKind::Machine, itemKindAt);
+    for (const Machine &machine : isOfMachines ? machinesOf(castle) : QList<Machine>()) {
+        if (const QString path = machinePath(machine); troubles.contains(path)) {
+            all.insert(keyOf(machine.id), troubles[path]);
+        }
+    }
+    if (all != m_troubles || attention != m_attention) {
+        m_troubles = all;
+        m_attention = attention;
+        Q_EMIT troublesChanged();
+    }
+}
+
+std::optional<ItemState> LiveState::troubleOf(const QString &item) const
+{
+    const auto found = m_troubles.constFind(item);
+    return found == m_troubles.cend() ? std::nullopt : std::optional(*found);
+}
+
 void LiveState::beginRun()
 {
     m_isRunning = true;
+    const bool isDestroy = m_plan && m_plan->purpose == Plan::Purpose::Destroy;
+    m_vmsToGo
+        = isDestroy ? std::ranges::count(m_plan->steps, StepKind::DestroyVm, &Step::kind) : -1;
     m_progress.clear();
     Q_EMIT progressChanged({});
 }
@@ -141,6 +167,9 @@ void LiveState::handle(const RunEvent &event)
     Q_EMIT progressChanged(event.step);
     if (const ItemState now = stateAround(event.step); now != before) {
         Q_EMIT itemChanged(m_itemOf.value(event.step), now);
+        if (now == ItemState::Gone && --m_vmsToGo == 0) {
+            Q_EMIT progressChanged({}); // every service went with it
+        }
     }
 }
 
@@ -216,6 +245,9 @@ ItemState LiveState::stateOf(const MachineId &machine) const
             return *state;
         }
     }
+    if (const auto trouble = m_troubles.isEmpty() ? std::nullopt : troubleOf(keyOf(machine))) {
+        return *trouble;
+    }
     const ObservedVm *vm = vmOf(machine);
     if (vm == nullptr) {
         return ItemState::Drawn;
@@ -238,24 +270,34 @@ ItemState LiveState::stateOfService(const QString &item) const
     }
     bool exists = false;
     bool isReady = true;
+    bool isSuspended = false;
     if (m_world && m_world->world.gitOps) {
         for (const ObservedKustomization &part : m_world->world.gitOps->kustomizations) {
             if (itemOfKustomization(part.name) == item) {
                 exists = true;
                 isReady = isReady && part.isReady;
+                isSuspended = isSuspended || part.isSuspended;
             }
         }
     }
     if (m_plan && m_isPlanCurrent) {
         const bool isInGit = item == u"gitops.workloads"; // which no destroy touches
         if (m_plan->purpose == Plan::Purpose::Destroy && exists && !isInGit) {
-            return ItemState::Leaving;
+            return m_isRunning && m_vmsToGo == 0 ? ItemState::Gone : ItemState::Leaving;
         }
         if (m_stepsOf.contains(item)) {
             return exists ? ItemState::Changing : ItemState::Planned;
         }
     }
-    return !exists ? ItemState::Drawn : isReady ? ItemState::Running : ItemState::Starting;
+    // Without Kubernetes' API, what was seen last says nothing.
+    const auto api = troubleOf(QStringLiteral("cluster.endpoint"));
+    if (api == ItemState::Failed || api == ItemState::Unknown) {
+        return troubleOf(item).value_or(ItemState::Unknown);
+    }
+    return troubleOf(item).value_or(!exists ? ItemState::Drawn
+            : isSuspended                   ? ItemState::Suspended
+            : isReady                       ? ItemState::Running
+                                            : ItemState::Starting);
 }
 
 QStringList LiveState::wordsOfService(const QString &item) const
@@ -294,11 +336,16 @@ const ObservedVm *LiveState::vmOf(const MachineId &machine) const
     return it == m_world->ownership.ours.cend() ? nullptr : &*it;
 }
 
+bool isTrouble(ItemState state)
+{
+    return state >= ItemState::Failed && state <= ItemState::Unknown;
+}
+
 QString toText(ItemState state)
 {
     switch (state) {
     case ItemState::Drawn:
-        return Text::tr("drawn", "state of a machine");
+        return Text::tr("not deployed", "state of a machine");
     case ItemState::Planned:
         return Text::tr("to be created", "state of a machine");
     case ItemState::Changing:
@@ -306,7 +353,7 @@ QString toText(ItemState state)
     case ItemState::Leaving:
         return Text::tr("to be destroyed", "state of a machine");
     case ItemState::Working:
-        return Text::tr("being worked on", "state of a machine");
+        return Text::tr("in progress", "state of a machine");
     case ItemState::Starting:
         return Text::tr("not ready", "state of a machine");
     case ItemState::Running:
@@ -315,10 +362,16 @@ QString toText(ItemState state)
         return Text::tr("drifted", "state of a machine");
     case ItemState::Failed:
         return Text::tr("failed", "state of a machine");
+    case ItemState::Degraded:
+        return Text::tr("degraded", "state of a machine");
+    case ItemState::Suspended:
+        return Text::tr("suspended", "state of a machine");
+    case ItemState::Unknown:
+        return Text::tr("unknown", "state of a machine");
     case ItemState::Stopped:
         return Text::tr("stopped", "state of a machine");
     case ItemState::Gone:
-        return Text::tr("gone", "state of a machine");
+        return Text::tr("destroyed", "state of a machine");
     }
     return {};
 }

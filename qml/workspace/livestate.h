@@ -24,7 +24,10 @@ enum class ItemState {
     Starting, ///< exists, and is not ready
     Running, ///< exists and is ready
     Drifted, ///< exists and differs from the castle
-    Failed, ///< a step at it failed
+    Failed, ///< a step at it failed, or its health says so
+    Degraded, ///< works, with less in reserve
+    Suspended, ///< a person cordoned it, or suspended Flux
+    Unknown, ///< what would tell does not answer
     Stopped, ///< exists, switched off
     Gone, ///< the run that is on took it away
 };
@@ -90,6 +93,10 @@ public:
     void setPlanFailure(std::optional<PlanFailure> failure);
     /// The castle was edited: what was planned is shown, but not to be run.
     void outdatePlan();
+    /// What health says of items that are not well, by path, and how many of its lines need
+    /// attention.
+    void setTroubles(
+        const QHash<QString, ItemState> &troubles, int attention, const Castle &castle);
     void beginRun();
     void handle(const RunEvent &event);
     void endRun();
@@ -97,6 +104,9 @@ public:
     [[nodiscard]] ItemState stateOf(const MachineId &machine) const;
     /// Of what Flux brings: a component, an application, Flux itself, the workloads repository.
     [[nodiscard]] ItemState stateOfService(const QString &item) const;
+    /// Of any item; nothing while its health is good or not known.
+    [[nodiscard]] std::optional<ItemState> troubleOf(const QString &item) const;
+    [[nodiscard]] int attentionCount() const { return m_attention; }
     /// What Flux says of it, a line each; empty = nothing is known.
     [[nodiscard]] QStringList wordsOfService(const QString &item) const;
     /// Of an application or a chart that is to be created: how long after Flux it will answer.
@@ -107,6 +117,7 @@ public:
 Q_SIGNALS:
     void worldChanged();
     void planChanged();
+    void troublesChanged();
     /// A step went on; `step` is empty when the run as a whole began or ended.
     void progressChanged(const StepId &step);
     /// A step brought what it is about into another state: a machine or a service
@@ -130,8 +141,12 @@ private:
     std::optional<PlanFailure> m_planFailure;
     QHash<StepId, StepProgress> m_progress;
     bool m_isRunning = false;
+    QHash<QString, ItemState> m_troubles; ///< by path; of machines also by uuid
+    int m_attention = 0;
+    qsizetype m_vmsToGo = -1; ///< of a destroy that is on
 };
 
+[[nodiscard]] bool isTrouble(ItemState state);
 /// Translated: “running”, “to be created”.
 [[nodiscard]] QString toText(ItemState state);
 

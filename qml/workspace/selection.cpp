@@ -11,8 +11,9 @@ void Selection::select(const QString &path)
 
 void Selection::set(const QStringList &paths)
 {
-    if (paths != m_paths) {
-        m_paths = paths;
+    const bool isAnother = std::exchange(m_paths, QStringList(paths)) != paths;
+    Q_EMIT made();
+    if (isAnother) {
         Q_EMIT changed();
     }
 }

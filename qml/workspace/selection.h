@@ -30,6 +30,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void changed();
+    void made(); ///< after that, and also when the same is selected again
     void revealRequested(const QString &path);
 
 private:

@@ -45,7 +45,8 @@ class LookingInside(SampleCase):
 
     def shell(self, *command, **streams):
         return subprocess.run(self.bench.command("shell", self.castle, "source-controller", "--provider", "lab", "--", *command),
-                              env=self.bench.environment, capture_output=True, timeout=120, check=False, **(streams or {"input": b""}))
+                              env=self.bench.environment, timeout=120, check=False,
+                              **{"input": b"", "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **streams})
 
     def end(self, process):
         process.send_signal(signal.SIGINT)
@@ -110,6 +111,8 @@ class LookingInside(SampleCase):
         self.health_until(0)
         data = os.urandom(3 << 20)
         self.assertEqual(self.shell("cat", input=data).stdout, data)
+        with open("/dev/full", "wb") as full:
+            self.assertIn(b"is incomplete", self.shell("cat", input=b"dump", stdout=full).stderr)
         ran = self.shell(input=b"echo a\nls\nexit 3\n")
         self.assertEqual((ran.stdout, ran.returncode), (b"a\n", 3))
         self.assertIn(b"ls: not found", ran.stderr)

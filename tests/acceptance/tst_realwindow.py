@@ -5,7 +5,7 @@
 import sys
 import unittest
 
-from realscreen import Screen, on_a_screen_of_its_own, xdotool
+from realscreen import Screen, on_a_screen_of_its_own
 from workbench import Workbench
 
 
@@ -56,20 +56,16 @@ class RealWindow(unittest.TestCase):
         screen.press("alt+1", "Tab", "Return")  # by keys: the tile after the last one, the network
         screen.find("Network lan", "list item")
 
-    def test_3_connects_machines_to_the_network(self):
+    def test_3_the_network_took_the_machines(self):
         screen = self.screen
         screen.press("ctrl+0")
         for machine in ("Control plane controlplane-1", "Worker worker-1"):
-            start, end = screen.find(machine, "list item"), screen.find("Network lan", "list item")
-            xdotool("keydown", "shift")
-            screen.drag(start, end)
-            xdotool("keyup", "shift")
             screen.wait(f"{machine} connected", lambda seen, machine=machine: any(
                 thing["name"] == machine and "connected to lan" in thing["description"] for thing in seen))
 
     def test_4_mends_what_is_missing(self):
         self.screen.click("Validate")
-        self.screen.click("Fix all that can be")
+        self.screen.click("Fix all")
         self.screen.find("No problems: this castle can be planned and deployed.", "label")
 
     def test_5_previews_a_machine(self):
@@ -87,7 +83,7 @@ class RealWindow(unittest.TestCase):
         self.wait_for_machines(6)
 
     def test_8_adds_a_worker(self):
-        self.screen.click("One machine more in worker")
+        self.screen.click("Add a machine to worker")
         self.screen.find("Worker worker-4", "list item")
         self.screen.focus("castle.* Castello")
         self.screen.press("F9")
@@ -97,11 +93,8 @@ class RealWindow(unittest.TestCase):
 
     def test_9_destroys(self):
         self.screen.click("Destroy…")
-        self.screen.find("Name of the castle", "text")
-        self.screen.focus("Destroy castle?")
-        self.screen.type("castle")
         self.screen.click("Destroy", where="dialog “Destroy castle?")
-        self.wait_for_end("castle is gone")
+        self.wait_for_end("castle is destroyed")
         self.wait_for_machines(0)
 
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/castle/machine.h"
+#include "model/edit/itempath.h"
 #include "qml/workspace/livestate.h"
 
 namespace castello::test {
@@ -15,9 +16,13 @@ inline void showEveryState(LiveState &live, const Castle &castle)
     WorldView view;
     Plan plan;
     QList<RunEvent> events;
+    QHash<QString, ItemState> troubles;
     int next = 0;
     for (const Machine &machine : machinesOf(castle)) {
         const auto state = ItemState(next++ % (int(ItemState::Gone) + 1));
+        if (isTrouble(state) && state != ItemState::Failed) {
+            troubles.insert(machinePath(machine), state);
+        }
         const QSet<ItemState> exists {ItemState::Changing,
             ItemState::Leaving,
             ItemState::Starting,
@@ -61,6 +66,7 @@ inline void showEveryState(LiveState &live, const Castle &castle)
             .usedMemory = Mebibytes::fromGibibytes(60),
             .usedDisk = Mebibytes::fromGibibytes(700)});
     live.setWorld(view);
+    live.setTroubles(troubles, 0, castle);
     live.setPlan(plan);
     live.beginRun();
     for (const RunEvent &event : events) {

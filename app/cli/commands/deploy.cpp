@@ -37,7 +37,7 @@ Async<bool> isTimeOver(SitePointer site, const Console *console, std::stop_token
         co_return false;
     }
     if (*end > QDateTime::currentDateTimeUtc()) {
-        console->print(Text::tr("%1 is to live until %2: nothing was done")
+        console->print(Text::tr("%1 expires on %2: nothing was done")
                 .arg(castle.name, QLocale().toString(end->toLocalTime(), QLocale::ShortFormat)));
         co_return false;
     }

@@ -77,9 +77,8 @@ void show(const Site &site, const EtcdRecovery &recovery, const Console &console
             Text::tr("%1 is wiped but for its config and its data disks, and starts anew.")
                 .arg(machine.name));
         if (mayHoldVolumes(site, machine)) {
-            console.print(
-                Text::tr("%1 runs pods: copies of volumes that Longhorn has on its system "
-                         "disk are lost. Where a volume has no other, so is the volume.")
+            console.print(Text::tr("%1 runs pods: Longhorn replicas on its system disk are lost. A "
+                                   "volume with no other replica is lost too.")
                     .arg(machine.name));
         }
     }
@@ -129,7 +128,7 @@ Async<int> snapshot(Arguments arguments, const Console *console, std::stop_token
     };
     CASTELLO_CO_TRY(cluster, locate(site, stop));
     CASTELLO_CO_TRY(kept, backUpEtcd(cluster, {}, say, stop));
-    console->print(Text::tr("What etcd holds is kept in %1 (%2).", "file, size")
+    console->print(Text::tr("etcd snapshot saved to %1 (%2).", "file, size")
             .arg(QDir::toNativeSeparators(kept.backup.path),
                 QLocale().formattedDataSize(kept.backup.bytes)));
     if (!site->isLab) {

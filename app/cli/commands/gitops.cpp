@@ -48,7 +48,7 @@ int showComparison(const Console &console, const QList<ObservedKustomization> &p
 {
     QJsonArray shown;
     for (const ObservedKustomization &part : parts) {
-        const QString told = part.message.isEmpty() ? Text::tr("as in Git") : part.message;
+        const QString told = part.message.isEmpty() ? Text::tr("in sync") : part.message;
         console.print(part.name + u":\n  "_s + QString(told).replace(u'\n', u"\n  "_s));
         shown.append(QJsonObject {
             {u"name"_s, part.name}, {u"differs"_s, !part.isReady}, {u"message"_s, part.message}});

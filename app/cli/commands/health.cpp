@@ -108,7 +108,7 @@ Async<int> events(Arguments arguments, const Console *console, std::stop_token s
           };
     const auto first = [=](const HealthNews &news) {
         if (!show(news, arguments.tail.value_or(kUsualTail))) {
-            console->note(Text::tr("No such event is known of the last week."));
+            console->note(Text::tr("No matching events in the last week."));
         }
         return 0;
     };
@@ -135,7 +135,7 @@ Async<int> top(Arguments arguments, const Console *console, std::stop_token stop
         });
         if (current.isEmpty() && name.isEmpty()) {
             return failure(ErrorCode::Unreachable,
-                Text::tr("No kubelet tells what is used.") + u' ' + news.summary);
+                Text::tr("No kubelet reports usage.") + u' ' + news.summary);
         }
         if (name.isEmpty()) {
             showUsage(*console, current, arguments.isAll);
@@ -182,8 +182,8 @@ Async<int> logs(Arguments arguments, const Console *console, std::stop_token sto
     };
     listener.onBreak = [console](const std::optional<Error> &why) {
         console->note(why
-                ? Text::tr("The log broke off, and is asked for again: %1").arg(why->toString())
-                : Text::tr("The log goes on."));
+                ? Text::tr("The log was interrupted; reconnecting: %1").arg(why->toString())
+                : Text::tr("The log resumed."));
     };
     const LogOrder order {
         *source, arguments.tail.value_or(kUsualTail), arguments.follows, arguments.isPrevious};

@@ -68,7 +68,7 @@ Async<int> labStatus(Arguments, const Console *console, std::stop_token stop)
         co_return 0;
     }
     CASTELLO_CO_TRY(status, lab->status(stop));
-    console->print(Text::tr("The lab runs, %1 times faster than life; its Proxmox is %2")
+    console->print(Text::tr("The lab is running at %1 times real time; its Proxmox is %2")
             .arg(status.speed)
             .arg(status.url));
     for (const LabVm &vm : status.vms) {

@@ -15,13 +15,15 @@ namespace castello::cli {
 
 namespace {
 
-void passOutput(quint8 channel, const QByteArray &bytes)
+/// False when it could not be written.
+bool passOutput(quint8 channel, const QByteArray &bytes)
 {
-    if (channel == ExecChannel::Output || channel == ExecChannel::ErrorOutput) {
-        std::FILE *stream = channel == ExecChannel::Output ? stdout : stderr;
-        std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stream);
-        std::fflush(stream);
+    if (channel != ExecChannel::Output && channel != ExecChannel::ErrorOutput) {
+        return true;
     }
+    std::FILE *stream = channel == ExecChannel::Output ? stdout : stderr;
+    const auto size = size_t(bytes.size());
+    return std::fwrite(bytes.constData(), 1, size, stream) == size && std::fflush(stream) == 0;
 }
 
 void passInput(ChannelSocket *channels)
@@ -84,6 +86,7 @@ Async<int> shell(Arguments arguments, const Console *console, std::stop_token st
         = arguments.positional.size() > 2 ? arguments.positional.sliced(2) : QStringList {u"sh"_s};
     const bool hasTerminal = isInteractive() && terminalSize().isValid();
     std::optional<RawTerminal> terminal;
+    bool isOutputLost = false;
     const std::function<void(const LogSource &, ChannelSocket *)> use
         = [&](const LogSource &container, ChannelSocket *channels) {
               if (hasTerminal) {
@@ -92,13 +95,24 @@ Async<int> shell(Arguments arguments, const Console *console, std::stop_token st
                   passTerminalSize(channels);
               }
               terminal.emplace(hasTerminal);
-              QObject::connect(channels, &ChannelSocket::received, channels, passOutput);
+              QObject::connect(channels,
+                  &ChannelSocket::received,
+                  channels,
+                  [&isOutputLost, channels](quint8 channel, const QByteArray &bytes) {
+                      if (!isOutputLost && !passOutput(channel, bytes)) {
+                          isOutputLost = true;
+                          channels->close();
+                      }
+                  });
               passInput(channels);
           };
     const auto code
         = co_await runInPod(site, arguments.positional.at(1), command, hasTerminal, use, stop);
     terminal.reset();
-    co_return code;
+    co_return isOutputLost ? failure(ErrorCode::Unexpected,
+                                 Text::tr("the command's output could not be written, and is "
+                                          "incomplete; is the disk full?"))
+                           : code;
 }
 
 Async<int> forward(Arguments arguments, const Console *console, std::stop_token stop)
@@ -110,8 +124,8 @@ Async<int> forward(Arguments arguments, const Console *console, std::stop_token 
     CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));
     ForwardListener listener;
     listener.onListening = [console](const ForwardOrder &order) {
-        console->print(Text::tr(
-            "127.0.0.1:%1 leads to port %2 of %3, for every user of this computer, until Ctrl+C.")
+        console->print(Text::tr("127.0.0.1:%1 forwards to port %2 of %3, for every user of this "
+                                "computer, until Ctrl+C.")
                 .arg(order.localPort)
                 .arg(order.port)
                 .arg(order.name));

@@ -26,7 +26,7 @@ Async<int> validate(Arguments arguments, const Console *console, std::stop_token
     if (hasErrors(document->diagnostics())) {
         co_return 1;
     }
-    console->print(QCoreApplication::translate("castello::cli", "%1 is in order.").arg(path));
+    console->print(QCoreApplication::translate("castello::cli", "%1 is valid.").arg(path));
     co_return 0;
 }
 

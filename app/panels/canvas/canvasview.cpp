@@ -124,11 +124,17 @@ void CanvasView::contextMenuEvent(QContextMenuEvent *event)
     const QString key = m_viewModel.itemAt(sceneAt(event->globalPos()));
     const CanvasItem *item = m_viewModel.items()->find(key);
     if (isByMouse && !(item && m_viewModel.selection()->contains(item->path))) {
-        m_viewModel.click(key, {});
+        m_viewModel.selection()->select(item ? item->path : QString());
+    } else {
+        m_viewModel.selection()->set(
+            m_viewModel.selection()->paths()); // a row of Health may have come between
     }
     auto *menu = new QMenu(this);
     menu->setObjectName(u"canvasMenu"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    menu->addActions(m_livingCommands());
+    menu->addSeparator();
     menu->addActions(actions());
     menu->popup(event->globalPos());
 }

@@ -24,6 +24,11 @@ public:
 
     /// What the commands of the window act on: zoomIn, zoomToFit, layoutAutomatically …
     [[nodiscard]] CanvasViewModel *viewModel() { return &m_viewModel; }
+    /// Asked for what the context menu has above the commands that edit.
+    void setLivingCommands(std::function<QList<QAction *>()> commands)
+    {
+        m_livingCommands = std::move(commands);
+    }
 
 public Q_SLOTS:
     /// Something from the palette is over the canvas, or beside it; `global` is the pointer.
@@ -51,6 +56,7 @@ private:
     CanvasViewModel m_viewModel;
     QQuickWidget *m_quick;
     ItemFinder *m_finder;
+    std::function<QList<QAction *>()> m_livingCommands = [] { return QList<QAction *>(); };
 };
 
 } // namespace castello

@@ -91,7 +91,7 @@ QString HistoryModel::runText(int row, int column) const
     const RunRecord &run = m_runs.at(row);
     switch (column) {
     case WhenColumn:
-        return QLocale().toString(run.began.toLocalTime(), QLocale::ShortFormat);
+        return QLocale().toString(run.wallTime.toLocalTime(), QLocale::ShortFormat);
     case WhatColumn:
         return run.purpose == Plan::Purpose::Destroy ? tr("Destroy", "a run that was")
                                                      : tr("Deploy", "a run that was");
@@ -115,10 +115,12 @@ QString HistoryModel::outcomeText(int row) const
         return tr("cancelled", "outcome of a run");
     case RunRecord::Outcome::Failed:
         return tr("failed", "outcome of a run");
+    case RunRecord::Outcome::Unverified:
+        return tr("verification failed", "outcome of a run");
     case RunRecord::Outcome::Open:
         break;
     }
-    return row == 0 && m_isRunning ? tr("on now", "outcome of a run")
+    return row == 0 && m_isRunning ? tr("active", "outcome of a run")
                                    : tr("interrupted", "outcome of a run");
 }
 
@@ -130,6 +132,7 @@ StepState HistoryModel::stateOf(int row) const
     case RunRecord::Outcome::Cancelled:
         return StepState::Cancelled;
     case RunRecord::Outcome::Failed:
+    case RunRecord::Outcome::Unverified:
         return StepState::Failed;
     case RunRecord::Outcome::Open:
         break;
@@ -192,7 +195,7 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
     case StepsColumn:
         return tr("Steps");
     default:
-        return tr("Time taken");
+        return tr("Duration");
     }
 }
 

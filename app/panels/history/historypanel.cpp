@@ -34,8 +34,8 @@ HistoryPanel::HistoryPanel(Workspace *workspace, QWidget *parent)
     m_unfinished->setObjectName(u"historyUnfinished"_s);
     m_unfinished->tell(u"warning"_s,
         IconTint::Warning,
-        {tr("The newest run did not come to its end"),
-            tr("Resume looks at what is there, shows what is left, asks, and goes on.")});
+        {tr("The last run did not finish"),
+            tr("Resume checks the state, shows what is left, asks, and continues.")});
     QPushButton *resume = m_unfinished->addButton(u"historyResume"_s, tr("Re&sume…"));
     connect(resume, &QPushButton::clicked, &workspace->run, &RunController::resume);
     auto *page = new QWidget;
@@ -89,8 +89,9 @@ void HistoryPanel::showRuns(const QList<RunRecord> &runs)
 {
     const bool isRunning = m_workspace->live.isRunning();
     m_model->setRuns(runs, isRunning);
-    const bool isUnfinished
-        = !runs.isEmpty() && runs.first().outcome != RunRecord::Outcome::Complete && !isRunning;
+    const bool isUnfinished = !runs.isEmpty()
+        && runs.first().outcome != RunRecord::Outcome::Complete
+        && runs.first().outcome != RunRecord::Outcome::Unverified && !isRunning;
     m_unfinished->setVisible(isUnfinished);
     turnPage(m_pages, runs.isEmpty() ? 1 : 0);
 }

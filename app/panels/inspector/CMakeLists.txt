@@ -16,4 +16,5 @@ target_sources(castello_window PRIVATE
     inspectorfacts.cpp
     inspectorform.cpp
     inspectorpanel.cpp
+    nowbox.cpp
 )

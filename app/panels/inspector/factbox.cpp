@@ -6,6 +6,7 @@
 
 #include <QFormLayout>
 #include <QLabel>
+#include <QTextDocument>
 #include <QVBoxLayout>
 
 namespace castello {
@@ -40,8 +41,10 @@ void FactBox::setFacts(const QList<InspectorFact> &facts)
         auto *text = new QLabel(fact.text, m_table);
         text->setObjectName(u"fact."_s + fact.title);
         text->setAccessibleName(u"%1: %2"_s.arg(fact.title, fact.text));
+        text->setTextFormat(Qt::PlainText);
         text->setWordWrap(true);
-        text->setToolTip(fact.text); // of which a long word may be cut short
+        text->setToolTip(Qt::convertFromPlainText(
+            fact.text, Qt::WhiteSpaceNormal)); // of which a long word may be cut short
         text->setTextInteractionFlags(Qt::TextSelectableByMouse);
         form->addRow(title, text);
     }

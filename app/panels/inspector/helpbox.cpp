@@ -43,7 +43,7 @@ void HelpBox::explain(const SchemaField &field)
     if (!field.defaultText.isEmpty() && field.kind != FieldKind::Boolean) {
         const auto choice
             = std::ranges::find(field.choices, field.defaultText, &FieldChoice::value);
-        sentences.append(tr("Without it: %1.")
+        sentences.append(tr("Default: %1.")
                 .arg(choice == field.choices.cend() ? field.defaultText : choice->title));
     }
     explain(field.title, sentences.join(u' '));

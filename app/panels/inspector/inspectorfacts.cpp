@@ -10,6 +10,7 @@
 #include "model/providers/providerkind.h"
 
 #include <QLocale>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -58,7 +59,7 @@ QList<InspectorFact> taskFacts(const LiveState &live, const HostRef &host, const
         }
     }
     return lines.isEmpty() ? QList<InspectorFact>()
-                           : QList<InspectorFact> {{Text::tr("Provider now"), lines.join(u'\n')}};
+                           : QList<InspectorFact> {{Text::tr("Provider task"), lines.join(u'\n')}};
 }
 
 /// Which settings of its config come from the castle's patches, and from which.
@@ -66,9 +67,9 @@ QList<InspectorFact> patchFacts(const Castle &castle, const Machine &machine)
 {
     const Group *group = castle.findGroup(machine.groupKey);
     const std::array scopes {
-        std::pair(Text::tr("Patched by the cluster"), castle.cluster.patches),
-        std::pair(Text::tr("Patched by the group"), group ? group->patches : QList<TalosPatch>()),
-        std::pair(Text::tr("Patched by itself"),
+        std::pair(Text::tr("Cluster patches"), castle.cluster.patches),
+        std::pair(Text::tr("Group patches"), group ? group->patches : QList<TalosPatch>()),
+        std::pair(Text::tr("Machine patches"),
             group ? group->overrides.value(machine.ordinal).patches : QList<TalosPatch>()),
     };
     QList<InspectorFact> facts;
@@ -78,7 +79,7 @@ QList<InspectorFact> patchFacts(const Castle &castle, const Machine &machine)
             documents += patch.documents;
         }
         if (const QStringList paths = patchedPaths(documents); !paths.isEmpty()) {
-            facts.append({title, paths.join(u'\n')});
+            facts.append({title, paths.join(u'\n'), true});
         }
     }
     return facts;
@@ -95,11 +96,12 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
     QList<InspectorFact> facts {
         {Text::tr("State"), toText(live.stateOf(it->id))},
         {Text::tr("Role"),
-            it->role == MachineRole::ControlPlane ? Text::tr("Control plane") : Text::tr("Worker")},
+            it->role == MachineRole::ControlPlane ? Text::tr("Control plane") : Text::tr("Worker"),
+            true},
     };
     for (const MachineInterface &card : it->interfaces) {
         facts.append({Text::tr("Address, %1").arg(card.network), card.address.toString()});
-        facts.append({Text::tr("MAC, %1").arg(card.network), card.mac.toLower()});
+        facts.append({Text::tr("MAC, %1").arg(card.network), card.mac.toLower(), true});
     }
     const ObservedVm *vm = live.vmOf(it->id);
     facts.append({Text::tr("VM"),
@@ -120,11 +122,16 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
         differences.append(toText(change));
     }
     if (!differences.isEmpty()) {
-        facts.append({Text::tr("Not as drawn"), differences.join(u'\n')});
+        facts.append({Text::tr("Drift"), differences.join(u'\n')});
     }
     facts += patchFacts(castle, *it);
-    facts.append({Text::tr("Identity"), it->id.toString()});
+    facts.append({Text::tr("Identity"), it->id.toString(), true});
     return facts;
+}
+
+QString sizeText(Mebibytes size)
+{
+    return QLocale().formattedDataSize(size.count << 20, 1);
 }
 
 QList<InspectorFact> hostFacts(const Castle &castle, const LiveState &live, const HostRef &host)
@@ -137,10 +144,10 @@ QList<InspectorFact> hostFacts(const Castle &castle, const LiveState &live, cons
         const HostCapacity capacity = live.world()->world.hosts.value(host);
         const QString of = Text::tr("%1 of %2 in use");
         facts.append({Text::tr("Cores"), of.arg(capacity.usedCores).arg(capacity.cores)});
-        facts.append({Text::tr("Memory"),
-            of.arg(capacity.usedMemory.toString(), capacity.memory.toString())});
         facts.append(
-            {Text::tr("Disk"), of.arg(capacity.usedDisk.toString(), capacity.disk.toString())});
+            {Text::tr("Memory"), of.arg(sizeText(capacity.usedMemory), sizeText(capacity.memory))});
+        facts.append(
+            {Text::tr("Disk"), of.arg(sizeText(capacity.usedDisk), sizeText(capacity.disk))});
     }
     return facts + taskFacts(live, host);
 }
@@ -151,7 +158,8 @@ QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)
     if (!group || group->id == group->key) {
         return {};
     }
-    return {{Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id)}};
+    return {
+        {Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id), true}};
 }
 
 QList<InspectorFact> serviceFacts(const LiveState &live, const QString &item)
@@ -162,7 +170,9 @@ QList<InspectorFact> serviceFacts(const LiveState &live, const QString &item)
     }
     QList<InspectorFact> facts {{Text::tr("State"), toText(state)}};
     if (const QStringList words = live.wordsOfService(item); !words.isEmpty()) {
-        facts.append({Text::tr("Flux says"), words.join(u'\n')});
+        static const QRegularExpression longHash(
+            u"(:[0-9a-f]{7})[0-9a-f]{33,}"_s); // which no line could hold
+        facts.append({Text::tr("Flux state"), words.join(u'\n').replace(longHash, u"\\1"_s)});
     }
     return facts;
 }
@@ -181,7 +191,8 @@ QList<InspectorFact> factsOf(const Castle &castle, const LiveState &live, const 
     case ItemKind::Castle:
         return {{Text::tr("Identity"),
             castle.id ? castle.id->toString(QUuid::WithoutBraces)
-                      : Text::tr("none yet; “Save as” gives one")}};
+                      : Text::tr("none yet; “Save as” gives one"),
+            true}};
     default:
         return serviceFacts(live, path);
     }

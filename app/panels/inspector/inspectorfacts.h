@@ -15,6 +15,7 @@ struct InspectorFact
 {
     QString title; ///< translated
     QString text;
+    bool isAdvanced = false; ///< it tells nothing of how the item is now
     friend bool operator==(const InspectorFact &, const InspectorFact &) = default;
 };
 

@@ -204,7 +204,7 @@ InspectorForm hostForm(const Castle &castle, const CastleSchema &schema, const H
     InspectorForm form {host.host,
         Text::tr("Host"),
         u"host"_s,
-        Text::tr("%1 that machines live on.").arg(kind.words().host),
+        Text::tr("%1 that machines run on.").arg(kind.words().host),
         {}};
     form.sections.append({{},
         {FormMaker(castle, schema, host.host)
@@ -298,6 +298,35 @@ InspectorForm severalForm(
     return form;
 }
 
+/// What few people change. Versions count on the castle's form only, where all of them stand.
+bool isAdvanced(const FormField &field)
+{
+    static const QStringList keys = QStringLiteral(
+        "podSubnet serviceSubnet dualStack podSubnetIpv6 serviceSubnetIpv6 dnsDomain kubeProxy "
+        "sysctls kernelModules registryMirrors diskEncryption patches cpuType startupOrder "
+        "labels taints absent hostname ipv6 ipv6Gateway ntp mtu follow after privileged")
+                                        .split(u' ');
+    const QString path = field.target.paths.value(0);
+    const bool isOtherVersion = path.startsWith(u"versions.")
+        && !QStringList {u"talos"_s, u"kubernetes"_s, u"version"_s}.contains(field.id);
+    return keys.contains(field.id.section(u'.', 0, 0)) || isOtherVersion
+        || path.startsWith(u"sources.") || path.startsWith(u"secrets.");
+}
+
+InspectorForm withAdvancedLast(InspectorForm form)
+{
+    QList<FormSection> advanced;
+    for (FormSection &section : form.sections) {
+        advanced.append({section.title, {}, true});
+        std::ranges::copy_if(
+            section.fields, std::back_inserter(advanced.last().fields), isAdvanced);
+        section.fields.removeIf(isAdvanced);
+    }
+    form.sections += advanced;
+    form.sections.removeIf([](const FormSection &section) { return section.fields.isEmpty(); });
+    return form;
+}
+
 bool isThere(const Castle &castle, const QString &path)
 {
     const auto kind = itemKindAt(path);
@@ -319,7 +348,7 @@ InspectorForm formOf(const Castle &castle, const CastleSchema &schema, const QSt
         return isThere(castle, path);
     });
     if (present.isEmpty()) {
-        return castleForm(castle, schema);
+        return withAdvancedLast(castleForm(castle, schema));
     }
     if (present.size() > 1) {
         return severalForm(castle, schema, present);
@@ -327,11 +356,11 @@ InspectorForm formOf(const Castle &castle, const CastleSchema &schema, const QSt
     const QString &path = present.first();
     switch (const ItemKind kind = *itemKindAt(path)) {
     case ItemKind::Machine:
-        return machineForm(castle, schema, path);
+        return withAdvancedLast(machineForm(castle, schema, path));
     case ItemKind::Host:
         return hostForm(castle, schema, *hostAt(path));
     default:
-        return sectionForm(castle, schema, path, kind);
+        return withAdvancedLast(sectionForm(castle, schema, path, kind));
     }
 }
 

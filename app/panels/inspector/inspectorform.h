@@ -29,6 +29,7 @@ struct FormSection
 {
     QString title; ///< translated; empty = the item's own fields
     QList<FormField> fields;
+    bool isAdvanced = false; ///< folded away at first
     friend bool operator==(const FormSection &, const FormSection &) = default;
 };
 

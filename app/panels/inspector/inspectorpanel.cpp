@@ -7,6 +7,7 @@
 #include "app/panels/inspector/findingbox.h"
 #include "app/panels/inspector/helpbox.h"
 #include "app/panels/inspector/inspectoredits.h"
+#include "app/panels/inspector/nowbox.h"
 #include "app/panels/problems/quickfix.h"
 #include "app/panels/shippedschema.h"
 #include "app/providers/providerpage.h"
@@ -14,6 +15,7 @@
 #include "app/widgets/style/icons.h"
 #include "qml/theme/theme.h"
 
+#include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -40,9 +42,14 @@ InspectorPanel::InspectorPanel(Workspace *workspace, QWidget *parent)
     makeFrame();
     connect(&workspace->session, &DocumentSession::documentChanged, this, &InspectorPanel::refresh);
     connect(&workspace->selection, &Selection::changed, this, &InspectorPanel::refresh);
-    for (const auto signal : {&LiveState::worldChanged, &LiveState::planChanged}) {
+    for (const auto signal :
+        {&LiveState::worldChanged, &LiveState::planChanged, &LiveState::troublesChanged}) {
         connect(&workspace->live, signal, this, &InspectorPanel::showFacts);
     }
+    connect(&workspace->monitor, &CastleMonitor::subjectChanged, this, [this] {
+        showFacts();
+        orderTab();
+    });
     connect(&workspace->live, &LiveState::planChanged, this, &InspectorPanel::showFindings);
     connect(&workspace->live, &LiveState::worldChanged, this, &InspectorPanel::showActions);
     connect(&workspace->run, &RunController::placeChanged, this, &InspectorPanel::showActions);
@@ -89,9 +96,43 @@ void InspectorPanel::editFirst()
     }
 }
 
+void InspectorPanel::setCommands(std::function<QList<QAction *>()> commands)
+{
+    m_commands = std::move(commands);
+}
+
+QWidget *InspectorPanel::makeAdvanced(QWidget *parent)
+{
+    m_fold = new QPushButton(tr("Advanced"), parent);
+    m_fold->setObjectName(u"inspectorAdvanced"_s);
+    m_fold->setProperty("role", u"link"_s);
+    m_fold->setCheckable(true);
+    connect(m_fold, &QPushButton::toggled, this, &InspectorPanel::showAdvanced);
+    auto *advanced = new QWidget(parent);
+    m_advancedBox = new QWidget(advanced);
+    m_factBox = new FactBox(advanced);
+    for (QWidget *box : {advanced, m_advancedBox}) {
+        auto *column = new QVBoxLayout(box);
+        column->setContentsMargins({});
+        column->setSpacing(Theme::instance()->gap());
+    }
+    advanced->layout()->addWidget(m_advancedBox);
+    advanced->layout()->addWidget(m_factBox);
+    return advanced;
+}
+
+void InspectorPanel::showAdvanced()
+{
+    const bool hasAny
+        = !m_factBox->isHidden() || std::ranges::any_of(m_form.sections, &FormSection::isAdvanced);
+    m_fold->setVisible(hasAny);
+    m_fold->setIcon(
+        icon(m_fold->isChecked() ? u"chevron-down"_s : u"chevron-right"_s, IconTint::Accent));
+    m_advanced->setVisible(hasAny && m_fold->isChecked());
+}
+
 void InspectorPanel::makeFrame()
 {
-    setMinimumWidth(220);
     m_icon = new QLabel(this);
     m_title = new QLabel(this);
     m_title->setObjectName(u"inspectorTitle"_s);
@@ -122,10 +163,17 @@ void InspectorPanel::makeFrame()
     auto *form = new QVBoxLayout(m_formBox);
     form->setContentsMargins(0, 0, 0, 0);
     form->setSpacing(Theme::instance()->gap());
-    m_factBox = new FactBox(content);
-    for (QWidget *box : std::initializer_list<QWidget *> {m_findingBox, m_formBox, m_factBox}) {
+    m_now = new NowBox(content);
+    m_advanced = makeAdvanced(content);
+    auto *settings = new QLabel(tr("Settings"), content);
+    settings->setProperty("role", u"part"_s);
+    for (QWidget *box :
+        std::initializer_list<QWidget *> {m_findingBox, m_now, settings, m_formBox}) {
         column->addWidget(box);
     }
+    column->addWidget(m_fold, 0, Qt::AlignLeft);
+    column->addWidget(m_advanced);
+
     m_duplicate = new QPushButton(tr("D&uplicate"), content);
     m_duplicate->setObjectName(u"duplicateItem"_s);
     m_remove = new QPushButton(tr("Re&move"), content);
@@ -196,26 +244,32 @@ void InspectorPanel::refresh()
     showFacts();
     showActions();
     orderTab();
+    if (isOther) { // else new rows are drawn once in the room of the old ones
+        m_formBox->layout()->activate();
+        m_scroll->widget()->layout()->activate();
+        QCoreApplication::sendPostedEvents(m_scroll->viewport(), QEvent::LayoutRequest);
+    }
 }
 
 /// Findings and fields come and go, and whatever comes stands last in the order of the window.
 void InspectorPanel::orderTab()
 {
     QList<QWidget *> parts = m_findingBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
-    for (FieldRow *row : std::as_const(m_rows)) {
-        parts.append(row);
-    }
-    chainTab(m_scroll, parts + QList<QWidget *> {m_open, m_duplicate, m_remove});
+    chainTab(m_scroll,
+        parts
+            + QList<QWidget *> {
+                m_now, m_formBox, m_fold, m_advancedBox, m_open, m_duplicate, m_remove});
 }
 
 /// Rebuilds the rows and gives the focus back to the field of the same name.
 void InspectorPanel::buildForm()
 {
     const QWidget *focus = focusWidget();
-    const QString focused = focus && m_formBox->isAncestorOf(focus) && focus->hasFocus()
+    const QString focused = focus && m_scroll->isAncestorOf(focus) && focus->hasFocus()
         ? focus->objectName()
         : QString();
-    for (QWidget *part : m_formBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+    for (QWidget *part : m_formBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)
+            + m_advancedBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         part->hide();
         part->deleteLater(); // it may be what asks: its value was typed
     }
@@ -235,14 +289,15 @@ void InspectorPanel::buildForm()
 
 void InspectorPanel::addSection(const FormSection &section)
 {
-    auto *layout = static_cast<QVBoxLayout *>(m_formBox->layout());
+    QWidget *box = section.isAdvanced ? m_advancedBox : m_formBox;
+    QLayout *layout = box->layout();
     if (!section.title.isEmpty()) {
-        auto *title = new QLabel(section.title, m_formBox);
+        auto *title = new QLabel(section.title, box);
         title->setProperty("role", u"section"_s);
         layout->addWidget(title);
     }
     for (const FormField &field : section.fields) {
-        auto *row = new FieldRow(field, m_formBox);
+        auto *row = new FieldRow(field, box);
         layout->addWidget(row);
         row->setVisible(true); // else a turn of the event loop later, without the focus
         m_rows.append(row);
@@ -281,9 +336,22 @@ void InspectorPanel::showFindings()
 void InspectorPanel::showFacts()
 {
     const QStringList paths = m_workspace->selection.paths();
-    m_factBox->setFacts(paths.size() > 1
-            ? QList<InspectorFact>()
-            : factsOf(m_workspace->session.castle(), m_workspace->live, paths.value(0)));
+    const bool isOne = paths.size() <= 1;
+    QList<InspectorFact> now = isOne
+        ? factsOf(m_workspace->session.castle(), m_workspace->live, paths.value(0))
+        : QList<InspectorFact>();
+    QList<InspectorFact> advanced = now;
+    now.removeIf([](const InspectorFact &fact) { return fact.isAdvanced; });
+    advanced.removeIf([](const InspectorFact &fact) { return !fact.isAdvanced; });
+    const CastleMonitor &monitor = m_workspace->monitor;
+    if (const auto trouble = isOne ? monitor.troubleOf(paths.value(0)) : std::nullopt) {
+        now.prepend({tr("Health"),
+            u"%1: %2"_s.arg(trouble->name,
+                trouble->diagnosis.cause.isEmpty() ? trouble->reason : trouble->diagnosis.cause)});
+    }
+    m_now->tell(now, isOne && monitor.isSubjectSelected() ? m_commands() : QList<QAction *>());
+    m_factBox->setFacts(advanced);
+    showAdvanced();
 }
 
 void InspectorPanel::showActions()
@@ -304,7 +372,7 @@ void InspectorPanel::showActions()
     m_duplicate->setEnabled(canAct);
     m_remove->setEnabled(canAct);
     m_remove->setToolTip(tr("Takes %1 out of the castle; can be undone").arg(m_form.title));
-    m_duplicate->setToolTip(tr("Adds another one like %1").arg(m_form.title));
+    m_duplicate->setToolTip(tr("Duplicates %1").arg(m_form.title));
 }
 
 QStringList InspectorPanel::selectedPaths() const

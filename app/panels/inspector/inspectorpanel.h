@@ -18,8 +18,10 @@ class FactBox;
 class FieldRow;
 class FindingBox;
 class HelpBox;
+class NowBox;
 
-/// The selected item as a form: its problems, its fields, what is known of it, what can be done.
+/// The selected item: its problems, then how it is now, its settings, and folded away the advanced
+/// ones.
 class InspectorPanel : public QWidget
 {
     Q_OBJECT
@@ -34,6 +36,8 @@ public:
     void editName();
     /// Gives the keyboard to the first field.
     void editFirst();
+    /// Asked for what can be done with the monitor's subject.
+    void setCommands(std::function<QList<QAction *>()> commands);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -47,6 +51,8 @@ private:
     void showFindings();
     void showFacts();
     void showActions();
+    void showAdvanced();
+    QWidget *makeAdvanced(QWidget *parent);
     void shapeRows();
     void orderTab();
     void edit(FieldRow *row, const QString &text);
@@ -65,6 +71,11 @@ private:
     QScrollArea *m_scroll = nullptr;
     FindingBox *m_findingBox = nullptr;
     QWidget *m_formBox = nullptr;
+    NowBox *m_now = nullptr;
+    QPushButton *m_fold = nullptr; ///< of what is advanced
+    QWidget *m_advanced = nullptr;
+    QWidget *m_advancedBox = nullptr; ///< its fields
+    std::function<QList<QAction *>()> m_commands = [] { return QList<QAction *>(); };
     FactBox *m_factBox = nullptr;
     QPushButton *m_open = nullptr; ///< in the provider's web interface
     QPushButton *m_duplicate = nullptr;

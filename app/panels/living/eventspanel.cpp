@@ -15,8 +15,7 @@ using namespace Qt::StringLiterals;
 
 EventsPanel::EventsPanel(Workspace *workspace, QWidget *parent)
     : LivingPanel(workspace,
-          tr("What its provider, Talos, Kubernetes, Flux and Longhorn did is listed here for a "
-             "week."),
+          tr("Events from the provider, Talos, Kubernetes, Flux and Longhorn are kept for a week."),
           parent)
     , m_search(makeSearch(u"eventsFilter"_s, tr("Filter the events")))
     , m_warnings(new QCheckBox(tr("Only warnings")))
@@ -27,7 +26,7 @@ EventsPanel::EventsPanel(Workspace *workspace, QWidget *parent)
     , m_details(new RowDetails(u"eventDetails"_s, tr("The whole event")))
 {
     m_warnings->setObjectName(u"eventsWarnings"_s);
-    m_table->setPlaceholder(tr("No such event is known of the last week."));
+    m_table->setPlaceholder(tr("No matching events in the last week."));
     m_details->setFixedHeight(fontMetrics().height() * 4);
     fill({m_search, m_warnings, makeScopeBox()}, {m_table, m_details});
     connect(m_search, &QLineEdit::textChanged, this, &EventsPanel::filter);

@@ -49,6 +49,12 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
     halves->setSizes({6300, 3700});
     fill({m_summary, m_search, m_actions}, {halves});
 
+    connect(&monitor(), &CastleMonitor::attentionChanged, this, [this](int before) {
+        if (monitor().health()->attentionCount() > before && !m_table->underMouse()
+            && !m_table->hasFocus()) {
+            m_table->scrollToTop(); // where the trouble is
+        }
+    });
     connect(m_search, &QLineEdit::textChanged, this, &HealthPanel::filter);
     connect(m_menu, &QMenu::aboutToShow, this, &HealthPanel::fillMenu);
     connect(m_table, &QWidget::customContextMenuRequested, this, [this](const QPoint &point) {
@@ -88,7 +94,8 @@ void HealthPanel::showNews()
     showSubject();
 }
 
-// Without a subject it explains the worst trouble: that is what a person came for.
+// Of what is selected, and without a subject, it explains the worst trouble: a person came for
+// that.
 void HealthPanel::showSubject()
 {
     const HealthModel &model = *monitor().health();
@@ -98,12 +105,16 @@ void HealthPanel::showSubject()
         m_table->chooseRow(item ? model.rowOf(item->id()) : -1);
     }
     m_actions->setEnabled(item.has_value());
+    if (monitor().isSubjectSelected()) {
+        const auto trouble = monitor().troubleOf(m_workspace->selection.current());
+        item = trouble ? trouble : item;
+    }
     if (!item && model.attentionCount() > 0) {
-        item = *std::ranges::min_element(model.items(), comesBefore);
+        item = model.troubles().first();
     }
     if (!item) {
         m_details->tell({}, {});
-        m_details->setPlaceholderText(tr("Choose a row to read about it and to act on it."));
+        m_details->setPlaceholderText(tr("Select a row for details and actions."));
         return;
     }
     const QString state = item->reason.isEmpty()
@@ -112,7 +123,7 @@ void HealthPanel::showSubject()
     const QString time = QLocale().toString(item->since.toLocalTime(), QLocale::ShortFormat);
     m_details->tell(u"%1 %2: %3"_s.arg(kindText(*item), item->name, state),
         explanationOf(*item)
-            << (item->isSinceExact ? tr("Since: %1") : tr("First seen so: %1")).arg(time));
+            << (item->isSinceExact ? tr("Since: %1") : tr("First seen: %1")).arg(time));
 }
 
 void HealthPanel::reveal()
@@ -129,11 +140,7 @@ void HealthPanel::fillMenu()
     const auto item = monitor().subject();
     m_menu->addAction(tr("Show on the canvas"), this, &HealthPanel::reveal)
         ->setEnabled(item && !item->items.isEmpty());
-    for (QAction *command : std::as_const(m_commands)) {
-        if (command->isEnabled()) {
-            m_menu->addAction(command);
-        }
-    }
+    m_menu->addActions(m_commands());
 }
 
 } // namespace castello

@@ -23,8 +23,11 @@ public:
     explicit HealthPanel(Workspace *workspace, QWidget *parent = nullptr);
     ~HealthPanel() override;
 
-    /// Those that can be used are offered for the current row.
-    void setCommands(const QList<QAction *> &commands) { m_commands = commands; }
+    /// Asked for those of the subject.
+    void setCommands(std::function<QList<QAction *>()> commands)
+    {
+        m_commands = std::move(commands);
+    }
 
 private:
     void filter();
@@ -40,7 +43,7 @@ private:
     QMenu *m_menu;
     LivingTable *m_table;
     RowDetails *m_details;
-    QList<QAction *> m_commands;
+    std::function<QList<QAction *>()> m_commands = [] { return QList<QAction *>(); };
 };
 
 } // namespace castello

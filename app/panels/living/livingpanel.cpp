@@ -29,11 +29,25 @@ LivingPanel::LivingPanel(Workspace *workspace, QString purpose, QWidget *parent)
     connect(m_empty, &EmptyPage::clicked, &monitor(), &CastleMonitor::lookNow);
     if (const auto *dock = qobject_cast<QDockWidget *>(parent)) {
         m_isInFront = isInSight(dock);
-        connect(dock, &QDockWidget::visibilityChanged, this, [this](bool isSeen) {
-            if (std::exchange(m_isInFront, isSeen) != isSeen) {
-                Q_EMIT frontChanged();
-            }
+        m_isTopTab = !dock->visibleRegion().isEmpty();
+        connect(dock, &QDockWidget::visibilityChanged, this, [this](bool isTopTab) {
+            m_isTopTab = isTopTab;
+            followFront();
         });
+    }
+}
+
+void LivingPanel::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    followFront();
+}
+
+void LivingPanel::followFront()
+{
+    const bool isInFront = m_isTopTab && std::min(width(), height()) >= kSmallestPanel;
+    if (std::exchange(m_isInFront, isInFront) != isInFront) {
+        Q_EMIT frontChanged();
     }
 }
 
@@ -110,8 +124,7 @@ void LivingPanel::showPhase()
 {
     const bool isKnown = monitor().health()->rowCount() > 0;
     if (monitor().phase() == CastleMonitor::Phase::Failed) {
-        m_empty->tell(
-            tr("Castello cannot look into the castle"), monitor().summary(), tr("Try again"));
+        m_empty->tell(tr("Castello cannot query the castle"), monitor().summary(), tr("Try again"));
     } else if (!isKnown) {
         m_empty->tell(monitor().summary(), m_purpose);
     }

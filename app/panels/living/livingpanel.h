@@ -20,7 +20,7 @@ class LivingPanel : public QWidget
 {
     Q_OBJECT
 public:
-    /// Whether it is not behind another tab; true where it is in no dock.
+    /// Whether it is neither behind another tab nor folded; true where it is in no dock.
     [[nodiscard]] bool isInFront() const { return m_isInFront; }
 
 Q_SIGNALS:
@@ -41,7 +41,10 @@ protected:
     [[nodiscard]] QString scope() const;
     [[nodiscard]] CastleMonitor &monitor() const;
 
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void followFront();
     void showPhase();
 
     Workspace *m_workspace;
@@ -50,6 +53,7 @@ private:
     EmptyPage *m_empty;
     QCheckBox *m_scope = nullptr;
     bool m_isInFront = true;
+    bool m_isTopTab = true;
 };
 
 } // namespace castello

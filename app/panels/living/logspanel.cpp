@@ -3,6 +3,7 @@
 #include "app/panels/living/logspanel.h"
 
 #include "app/panels/living/logview.h"
+#include "app/widgets/confirmation.h"
 #include "app/widgets/elidedlabel.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/spokenlabel.h"
@@ -48,7 +49,7 @@ LogsPanel::LogsPanel(Workspace *workspace, QWidget *parent)
     QLineEdit *search = makeSearch(u"logFilter"_s, tr("Show only lines with this text"));
     search->setMaximumWidth(130);
     fill({m_choice, makeScopeBox(), m_previous, search, m_pause, save}, {m_view, m_state});
-    setSpokenLabel(m_choice, tr("Whose log"));
+    setSpokenLabel(m_choice, tr("Source"));
 
     connect(m_choice, &QComboBox::activated, this, [this](int index) {
         m_wanted = m_sources.at(index);
@@ -179,8 +180,8 @@ void LogsPanel::read()
         remark({});
     };
     listener.onBreak = [remark](const std::optional<Error> &why) {
-        remark(why ? tr("The log broke off, and is asked for again: %1").arg(why->toString())
-                   : QString());
+        remark(
+            why ? tr("The log was interrupted; reconnecting: %1").arg(why->toString()) : QString());
     };
     monitor().startLog(m_job,
         {*m_read, kTail, true, m_previous->isChecked()},
@@ -233,13 +234,11 @@ void LogsPanel::save(const QString &path, const QString &text)
         && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) // logs may hold secrets
         && file.write(text.toUtf8() + '\n') >= 0 && file.commit();
     if (!isSaved) {
-        auto *box = new QMessageBox(QMessageBox::Warning,
-            tr("Save the log"),
-            tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), file.errorString()),
-            QMessageBox::Close,
-            this);
-        box->setAttribute(Qt::WA_DeleteOnClose);
-        box->setTextFormat(Qt::PlainText);
+        QMessageBox *box = makeQuestion(this,
+            u"logNotSaved"_s,
+            tr("The log was not saved"),
+            tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
+        box->addButton(QMessageBox::Close);
         box->open();
     }
 }

@@ -19,8 +19,7 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 UsagePanel::UsagePanel(Workspace *workspace, QWidget *parent)
-    : LivingPanel(
-          workspace, tr("What machines, pods and claims use is shown here, a day back."), parent)
+    : LivingPanel(workspace, tr("Shows the last day's usage of machines, pods and claims."), parent)
     , m_search(makeSearch(u"usageFilter"_s, tr("Filter by name")))
     , m_kind(new QComboBox)
     , m_model(new UsageModel(this))

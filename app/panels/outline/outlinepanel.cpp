@@ -47,6 +47,7 @@ OutlinePanel::OutlinePanel(Workspace *workspace, QWidget *parent)
         }
     };
     connect(&workspace->live, &LiveState::worldChanged, this, refreshSoon);
+    connect(&workspace->live, &LiveState::troublesChanged, this, refreshSoon);
     connect(&workspace->live, &LiveState::planChanged, this, refreshSoon);
     connect(&workspace->live, &LiveState::progressChanged, this, [refreshSoon](const StepId &step) {
         if (step.isEmpty()) { // the run began or ended

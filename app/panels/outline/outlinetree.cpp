@@ -293,6 +293,9 @@ std::optional<ItemState> mostNotable(const QSet<ItemState> &states)
 {
     static constexpr std::array kByWeight {
         ItemState::Failed,
+        ItemState::Degraded,
+        ItemState::Unknown,
+        ItemState::Suspended,
         ItemState::Working,
         ItemState::Leaving,
         ItemState::Changing,

@@ -62,6 +62,7 @@ void PalettePanel::addTile(PaletteTile *tile)
 /// What cannot be added now says why.
 void PalettePanel::offer()
 {
+    PaletteTile *before = nullptr; // the last one that can be added
     for (PaletteTile *tile : std::as_const(m_tiles)) {
         QString reason;
         if (!m_workspace->session.isReadable()) {
@@ -70,7 +71,11 @@ void PalettePanel::offer()
             !added) {
             reason = added.error().message;
         }
+        if (!reason.isEmpty() && tile->hasFocus() && before != nullptr) {
+            before->setFocus(); // handed on by Qt, it would scroll the tiles under the pointer
+        }
         tile->setReason(reason);
+        before = reason.isEmpty() ? tile : before;
     }
 }
 

@@ -39,7 +39,7 @@ void PaletteTile::setReason(const QString &reason)
     setEnabled(reason.isEmpty());
     setAccessibleDescription(reason.isEmpty() ? m_entry.help : reason);
     setToolTip(reason.isEmpty()
-            ? tr("%1\nDrag it onto the canvas, or press Enter.").arg(m_entry.help)
+            ? tr("%1\nClick to add it, or drag it onto the canvas.").arg(m_entry.help)
             : tr("%1\n%2", "what it is, and why it cannot be added").arg(m_entry.help, reason));
 }
 
@@ -109,15 +109,13 @@ void PaletteTile::mouseReleaseEvent(QMouseEvent *event)
     update();
     if (drag == Drag::Dragging) {
         Q_EMIT dropped(m_entry.kind, event->globalPosition().toPoint());
-    }
-}
-
-void PaletteTile::mouseDoubleClickEvent(QMouseEvent *event)
-{
-    if (event->button() == Qt::LeftButton) {
+    } else if (drag == Drag::Pressed) {
         click();
     }
 }
+
+// Its first click has added one.
+void PaletteTile::mouseDoubleClickEvent(QMouseEvent *) { }
 
 void PaletteTile::keyPressEvent(QKeyEvent *event)
 {

@@ -9,6 +9,7 @@
 #include "app/widgets/emptypage.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/noticebar.h"
+#include "app/widgets/style/appstyle.h"
 #include "model/edit/itempath.h"
 #include "model/plan/plantime.h"
 #include "qml/theme/theme.h"
@@ -17,7 +18,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedLayout>
-#include <QStyle>
 #include <QTreeView>
 
 #include <algorithm>
@@ -75,7 +75,7 @@ QWidget *PlanPanel::makeBar()
     m_outdated->tell(u"warning"_s,
         IconTint::Warning,
         {tr("This plan is out of date"),
-            tr("The castle or the world has changed since. It is shown, but cannot be run.")});
+            tr("The castle or the cluster has changed since. It is shown, but cannot be run.")});
     QPushButton *again = m_outdated->addButton(u"planAgain"_s, tr("&Plan again"));
     connect(again, &QPushButton::clicked, this, &PlanPanel::planAgain);
     auto *bar = new QWidget;
@@ -135,15 +135,9 @@ void PlanPanel::showPlan()
     m_outdated->setVisible(!live.isPlanCurrent() && !live.isRunning());
     m_run->setVisible(!plan.isEmpty());
     m_run->setText(isDestroy ? tr("&Destroy…") : tr("&Deploy…"));
-    const QString role = isDestroy ? u"danger"_s : u"primary"_s;
-    if (m_run->property("role") != role) {
-        m_run->setProperty("role", role);
-        m_run->style()->unpolish(m_run); // so that the role is read again
-        m_run->style()->polish(m_run);
-    }
+    setRole(m_run, isDestroy ? u"danger"_s : u"primary"_s);
     m_run->setEnabled(live.isPlanCurrent() && !m_workspace->run.isBusy());
-    m_run->setToolTip(isDestroy ? tr("Asks for the castle's name, then carries out this plan")
-                                : tr("Asks, then carries out this plan"));
+    m_run->setToolTip(tr("Asks, then carries out this plan"));
 }
 
 void PlanPanel::showEmpty()
@@ -152,7 +146,7 @@ void PlanPanel::showEmpty()
     switch (m_workspace->run.activity()) {
     case Activity::Planning:
         m_empty->tell(tr("Planning…"),
-            tr("Looking at what exists and comparing it with the castle. Nothing is changed."));
+            tr("Comparing the current state with the castle. Nothing is changed."));
         return;
     case Activity::Cancelling:
         m_empty->tell(tr("Stopping…"), {});

@@ -166,7 +166,7 @@ PlanRow changeRow(const Plan &plan, const MachineChange &change)
         row.children.append({PlanRow::Kind::Loss,
             change.action,
             {},
-            Text::tr("lost for good", "data in the plan"),
+            Text::tr("lost forever", "data in the plan"),
             loss,
             change.id,
             {}});
@@ -237,7 +237,7 @@ std::optional<PlanRow> sharedRow(const Plan &plan, const Step &step)
         return filesRow(plan);
     case StepKind::InstallFlux:
         subject = u"Flux"_s;
-        detail = Text::tr("runs on the cluster and makes of it what Git says");
+        detail = Text::tr("runs on the cluster and keeps it in sync with Git");
         break;
     default:
         return {};
@@ -267,7 +267,7 @@ std::optional<PlanRow> fluxRow(const Plan &plan)
                 {PlanRow::Kind::Attribute, Action::Update, {}, {}, step.subject, {}, {}});
         }
     }
-    row.detail = Text::tr("%n part(s) that Flux brings about", nullptr, int(row.children.size()));
+    row.detail = Text::tr("%n part(s) managed by Flux", nullptr, int(row.children.size()));
     return row.children.isEmpty() ? std::nullopt : std::optional(row);
 }
 

@@ -231,7 +231,7 @@ void FilePage::setSecrets(Secrets secrets)
     m_reveal->setText(secrets == Secrets::Shown ? tr("Hide &secrets") : tr("Reveal &secrets…"));
     m_reveal->setToolTip(secrets == Secrets::Shown
             ? tr("Puts the placeholders back")
-            : tr("Shows this file with the real keys, after a question"));
+            : tr("Shows this file with the real keys, after you confirm"));
     // What is revealed leaves this panel by its buttons only, which ask.
     m_code->setTextInteractionFlags(secrets == Secrets::Shown
             ? Qt::NoTextInteraction

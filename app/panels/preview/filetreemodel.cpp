@@ -67,7 +67,7 @@ void FileTreeModel::setState(const PreviewState &state, Baseline baseline)
         if (change != ChangeMark::None) {
             spoken.append(change == ChangeMark::Added ? tr("new", "a file")
                     : change == ChangeMark::Modified  ? tr("changed", "a file")
-                                                      : tr("goes away", "a file"));
+                                                      : tr("removed", "a file"));
         }
         setIfOther(item, spoken.join(u", "_s), Qt::AccessibleTextRole);
         setIfOther(item, path + u"\n"_s + spoken.mid(1).join(u", "_s), Qt::ToolTipRole);

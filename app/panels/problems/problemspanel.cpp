@@ -112,10 +112,9 @@ ProblemsPanel::~ProblemsPanel()
 
 QWidget *ProblemsPanel::makeBar()
 {
-    m_errors
-        = makeToggle(u"problemsErrors"_s, tr("Show errors: they stand in the way of a deploy"));
+    m_errors = makeToggle(u"problemsErrors"_s, tr("Show errors: they block a deploy"));
     m_warnings = makeToggle(u"problemsWarnings"_s, tr("Show warnings and hints"));
-    m_fixAll = new QPushButton(tr("Fix &all that can be"));
+    m_fixAll = new QPushButton(tr("Fix &all"));
     m_fixAll->setObjectName(u"problemsFixAll"_s);
     m_fixAll->setToolTip(tr("Does every quick fix, as one step that can be undone"));
     connect(m_errors, &QToolButton::toggled, m_filter, [this](bool isChecked) {

@@ -29,8 +29,8 @@ Confirmation questionAbout(const Readdressing &found)
     }
     explanation.append(Text::tr("Nothing happens to them before you deploy."));
     return {u"readdress"_s,
-        count > 0 ? Text::tr("Give %n machine(s) that run another address?", nullptr, count)
-                  : Text::tr("Give a cluster that runs another address?"),
+        count > 0 ? Text::tr("Readdress %n running machine(s)?", nullptr, count)
+                  : Text::tr("Change a running cluster's address?"),
         explanation.join(u' '),
         Text::tr("&Change the castle")};
 }

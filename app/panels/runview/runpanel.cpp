@@ -15,6 +15,7 @@
 #include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QStackedLayout>
@@ -47,7 +48,15 @@ RunPanel::RunPanel(Workspace *workspace, QWidget *parent)
     column->addWidget(makeBar());
     column->addWidget(makeReport());
     column->addWidget(makeSteps(), 1);
-    m_pages->addWidget(page);
+    auto *scroll = new QScrollArea; // a long report is read to its end
+    scroll->setWidgetResizable(true);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setWidget(page);
+    page->setAutoFillBackground(false); // or the dock would count as covered
+    scroll->viewport()->setAutoFillBackground(false);
+    m_pages->addWidget(scroll);
     m_pages->addWidget(m_empty);
     m_empty->button()->setObjectName(u"runResume"_s);
     const RunController *run = &workspace->run;
@@ -87,7 +96,7 @@ QWidget *RunPanel::makeBar()
     m_bar->setTextVisible(false);
     m_pause = new QPushButton(tr("Pa&use"));
     m_pause->setObjectName(u"runPause"_s);
-    m_pause->setToolTip(tr("What has begun is let finish, nothing new starts until it goes on"));
+    m_pause->setToolTip(tr("Running steps finish; no new ones start until you continue"));
     connect(m_pause, &QPushButton::clicked, this, [this] {
         m_workspace->run.setPaused(!m_workspace->run.isPaused());
     });
@@ -132,7 +141,7 @@ QWidget *RunPanel::makeSteps()
         m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &RunPanel::showLog);
     m_log = new QPlainTextEdit;
     m_log->setObjectName(u"runLog"_s);
-    m_log->setAccessibleName(tr("What the chosen step said"));
+    m_log->setAccessibleName(tr("Selected step's messages"));
     m_log->setReadOnly(true);
     m_log->setTabChangesFocus(true);
     m_log->setFrameShape(QFrame::NoFrame);
@@ -144,6 +153,8 @@ QWidget *RunPanel::makeSteps()
     splitter->setStretchFactor(0, 3);
     splitter->setStretchFactor(1, 2);
     splitter->setSizes({600, 400});
+    splitter->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    splitter->setMinimumHeight(3 * fontMetrics().height());
     return splitter;
 }
 
@@ -203,21 +214,21 @@ void RunPanel::follow()
     const Activity activity = m_workspace->run.activity();
     const bool isDestroy = m_model->progress().plan().purpose == Plan::Purpose::Destroy;
     const bool isOn = m_workspace->live.isRunning();
-    turnPage(m_pages, m_hasRun ? 0 : 1);
+    turnPage(m_pages, m_hasRun && (isOn || m_workspace->run.isReportOfOpenCastle()) ? 0 : 1);
     setShown(m_cancel, isOn || activity == Activity::Verifying, m_tree);
     m_cancel->setEnabled(activity == Activity::Running || activity == Activity::Verifying);
     const bool isPaused = m_workspace->run.isPaused();
     setShown(m_pause, isOn, m_tree);
     m_pause->setEnabled(activity == Activity::Running);
-    m_pause->setText(isPaused ? tr("Go &on") : tr("Pa&use"));
-    m_again->setVisible(m_canGoOn && m_workspace->run.isReportOfOpenCastle());
+    m_pause->setText(isPaused ? tr("C&ontinue") : tr("Pa&use"));
+    m_again->setVisible(m_canGoOn);
     m_again->setEnabled(!m_workspace->run.isBusy());
     const QString name = m_model->progress().plan().castleName;
     m_what->setText(!isOn
             ? (isDestroy ? tr("Destroy of %1").arg(name) : tr("Deploy of %1").arg(name))
             : activity == Activity::Cancelling ? tr("Stopping…")
             : activity == Activity::Verifying  ? tr("Verifying…")
-            : isPaused && isAnyStepOn()        ? tr("Pausing: what has begun is let finish…")
+            : isPaused && isAnyStepOn()        ? tr("Pausing: running steps are finishing…")
             : isPaused && isDestroy            ? tr("Destroying %1 is paused").arg(name)
             : isPaused                         ? tr("Deploying %1 is paused").arg(name)
             : isDestroy                        ? tr("Destroying %1…").arg(name)
@@ -256,7 +267,7 @@ void RunPanel::showProgress()
                 .arg(m_time->text())
                 .arg(factor));
         m_time->setToolTip(
-            tr("In the lab's time, which goes %1 times faster than life").arg(factor));
+            tr("In lab time, which runs %1 times faster than real time").arg(factor));
     } else {
         m_time->setToolTip({});
     }
@@ -278,10 +289,9 @@ void RunPanel::showLog()
 void RunPanel::showEmpty()
 {
     if (m_workspace->run.hasUnfinishedRun() && !m_workspace->live.isRunning()) {
-        m_empty->tell(
-            tr("The last run of %1 did not come to its end").arg(m_workspace->session.title()),
-            tr("What was done stays done. Resume looks at what is there, shows what is left, asks, "
-               "and goes on from there."),
+        m_empty->tell(tr("The last run of %1 did not finish").arg(m_workspace->session.title()),
+            tr("Completed steps are kept. Resume checks the state, shows what is left, asks, and "
+               "continues."),
             tr("Re&sume…"));
     } else {
         m_empty->tell(tr("Nothing has run yet"),

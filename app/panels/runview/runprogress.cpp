@@ -152,9 +152,9 @@ QString toText(StepState state)
     case StepState::Cancelled:
         return Text::tr("cancelled", "state of a step");
     case StepState::Blocked:
-        return Text::tr("not begun: a step before it failed", "state of a step");
+        return Text::tr("skipped: an earlier step failed", "state of a step");
     case StepState::Skipped:
-        return Text::tr("not begun: the run was ending", "state of a step");
+        return Text::tr("skipped: the run was stopping", "state of a step");
     }
     return {};
 }

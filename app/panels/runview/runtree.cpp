@@ -25,7 +25,7 @@ RunTree::RunTree(RunModel *model, QWidget *parent)
 {
     setObjectName(u"runSteps"_s);
     setAccessibleName(tr("Steps of the run"));
-    setToolTip(tr("Choose a machine or a step to read what it said"));
+    setToolTip(tr("Select a machine or a step to see its messages"));
     setModel(model);
     setItemDelegate(new RunDelegate(this));
     setHeaderHidden(true);

@@ -9,7 +9,7 @@
 namespace castello {
 
 /// Used in the engine's thread only, where the lookout also ends: it is the watch's.
-struct CastleMonitor::Shared
+struct WatchShare
 {
     std::weak_ptr<Lookout> lookout;
     std::shared_ptr<WatchPace> pace = std::make_shared<WatchPace>();
@@ -19,11 +19,8 @@ namespace {
 
 using TellNews = std::function<void(const HealthNews &)>;
 
-Async<void> watchCastle(JobSite job,
-    std::shared_ptr<std::weak_ptr<Lookout>> known,
-    std::shared_ptr<WatchPace> pace,
-    TellNews relay,
-    std::stop_token stop)
+Async<void> watchCastle(
+    JobSite job, std::shared_ptr<WatchShare> share, TellNews relay, std::stop_token stop)
 {
     const TellNews tell = [relay](HealthNews news) {
         news.report.items = {};
@@ -33,11 +30,11 @@ Async<void> watchCastle(JobSite job,
     CASTELLO_CO_TRY(site, openLivingSite(job, stop));
     CASTELLO_CO_TRY(lookout, inspect(site, stop));
     CASTELLO_CO_TRY(news, firstNews(lookout, stop));
-    *known = lookout;
+    share->lookout = lookout;
     if (!news.report.items.isEmpty()) {
         tell(std::move(news));
     }
-    co_return co_await watchHealth(lookout, pace, tell, stop);
+    co_return co_await watchHealth(lookout, share->pace, tell, stop);
 }
 
 Async<void> readCastleLog(
@@ -59,6 +56,26 @@ bool mayLive(const WorldView &view)
             view.world.vms, [](const ObservedVm &vm) { return !vm.trouble.isEmpty(); });
 }
 
+/// Its own item and the services that it is part of; not the machines and hosts that it only runs
+/// on.
+QStringList pathsShowing(const HealthItem &item)
+{
+    QStringList paths = item.items;
+    const QString own = item.kind == HealthKind::Workload ? QString() : paths.value(0);
+    paths.removeIf([&own](const QString &path) {
+        return path != own && itemKindAt(path) < ItemKind::Endpoint;
+    });
+    return paths;
+}
+
+ItemState drawnAs(HealthState state)
+{
+    return state == HealthState::Failed   ? ItemState::Failed
+        : state == HealthState::Degraded  ? ItemState::Degraded
+        : state == HealthState::Suspended ? ItemState::Suspended
+                                          : ItemState::Unknown;
+}
+
 /// Whether the canvas shows such a change too.
 bool isDrawn(const HealthItem &item)
 {
@@ -71,7 +88,7 @@ CastleMonitor::CastleMonitor(RunController *run, LiveState *live, Selection *sel
     : m_run(run)
     , m_live(live)
     , m_selection(selection)
-    , m_shared(std::make_shared<Shared>())
+    , m_shared(std::make_shared<WatchShare>())
     , m_watch(run)
 {
     connect(live, &LiveState::worldChanged, this, &CastleMonitor::followWorld);
@@ -85,18 +102,19 @@ CastleMonitor::CastleMonitor(RunController *run, LiveState *live, Selection *sel
             followWorld();
         }
     });
-    connect(selection, &Selection::changed, this, &CastleMonitor::followSelection);
+    connect(selection, &Selection::made, this, &CastleMonitor::followSelection);
 }
 
 QString CastleMonitor::summary() const
 {
     switch (m_phase) {
     case Phase::NotDeployed:
-        return HealthReport().summary();
+        return m_run->waitsForValidCastle() ? tr("Not watched while the castle has errors.")
+                                            : HealthReport().summary();
     case Phase::Looking:
-        return tr("Looking into the castle…");
+        return tr("Checking the castle…");
     case Phase::Paused:
-        return tr("Not watched while a run is on.");
+        return tr("Not monitored during a run.");
     case Phase::Watching:
     case Phase::Failed:
         break;
@@ -112,9 +130,18 @@ std::optional<HealthItem> CastleMonitor::subject() const
 
 void CastleMonitor::setSubject(const QString &id)
 {
-    if (std::exchange(m_subject, id) != id) {
+    const bool wasSelected = std::exchange(m_isSubjectSelected, false);
+    if (std::exchange(m_subject, id) != id || wasSelected) {
         Q_EMIT subjectChanged();
     }
+}
+
+std::optional<HealthItem> CastleMonitor::troubleOf(const QString &path) const
+{
+    const QList<HealthItem> troubles = m_health.troubles();
+    const auto found = std::ranges::find_if(
+        troubles, [&path](const HealthItem &it) { return pathsShowing(it).contains(path); });
+    return found == troubles.end() ? std::nullopt : std::optional(*found);
 }
 
 void CastleMonitor::setActive(bool isActive)
@@ -170,10 +197,11 @@ void CastleMonitor::take(const HealthNews &news)
               });
         m_health.apply(news.changes, news.report.time);
         m_events.add(news.events);
-        if (isNewsToDraw || news.haveVmsChanged) {
+        if ((isNewsToDraw || news.haveVmsChanged) && !news.isRefused) {
             m_run->refresh();
         }
     }
+    m_isRefused = news.isRefused;
     m_summary = news.summary;
     if (news.recordsTrouble) {
         m_summary += u' ' + news.recordsTrouble->toString();
@@ -187,7 +215,7 @@ void CastleMonitor::take(const HealthNews &news)
         followSelection();
     }
     if (m_health.attentionCount() != attention) {
-        Q_EMIT attentionChanged();
+        Q_EMIT attentionChanged(attention);
     }
 }
 
@@ -207,9 +235,15 @@ void CastleMonitor::followWorld()
 void CastleMonitor::followLook(const std::optional<Error> &trouble)
 {
     if (!trouble) {
+        const auto site = m_watch.isOn() ? m_run->livingSite() : JobSite();
+        if (m_watch.isOn() && site
+            && (m_isRefused || site->castle.providers != m_castle.providers)) {
+            m_watch.abandon(); // it has credentials or an address that were corrected since
+            m_begunAt.reset();
+        }
         followWorld();
     } else if (m_phase != Phase::NotDeployed || trouble->code == ErrorCode::Cancelled) {
-        return;
+        Q_EMIT changed();
     } else if (trouble->code == ErrorCode::Unreachable || trouble->code == ErrorCode::Timeout) {
         begin(); // machines may answer where their provider does not
     } else {
@@ -231,7 +265,9 @@ void CastleMonitor::followSelection()
             ids.append(item.id());
         }
     }
-    setSubject(ids.size() == 1 ? ids.first() : QString());
+    m_subject = ids.size() == 1 ? ids.first() : QString();
+    m_isSubjectSelected = true;
+    Q_EMIT subjectChanged();
 }
 
 void CastleMonitor::begin()
@@ -242,14 +278,15 @@ void CastleMonitor::begin()
         ended(std::unexpected(site.error()));
         return;
     }
-    m_shared = std::make_shared<Shared>(); // the watch before may still be ending
+    m_castle = site->castle;
+    m_isRefused = false;
+    m_shared = std::make_shared<WatchShare>(); // the watch before may still be ending
     m_shared->pace->pulse = m_isActive ? WatchPace::kInFront : WatchPace::kBehind;
     const TellNews relay
         = m_watch.relay<HealthNews>([this](const HealthNews &news) { take(news); });
     m_watch.start<void>(
-        [site, shared = m_shared, relay](const std::stop_token &stop) {
-            return watchCastle(*site, {shared, &shared->lookout}, shared->pace, relay, stop);
-        },
+        [site, shared = m_shared, relay](
+            const std::stop_token &stop) { return watchCastle(*site, shared, relay, stop); },
         [this](const Result<void> &outcome) { ended(outcome); });
     setPhase(Phase::Looking);
 }
@@ -278,14 +315,28 @@ void CastleMonitor::forget()
     m_events.reset({});
     m_usage.clear();
     halt(m_phase == Phase::Paused ? Phase::Paused : Phase::NotDeployed);
-    setSubject({});
+    followSelection();
     Q_EMIT usageChanged();
+}
+
+void CastleMonitor::drawTroubles()
+{
+    const QList<HealthItem> troubles
+        = m_phase == Phase::Watching ? m_health.troubles() : QList<HealthItem>();
+    QHash<QString, ItemState> states;
+    for (const HealthItem &item : troubles) {
+        for (const QString &path : pathsShowing(item)) {
+            states.insert(path, states.value(path, drawnAs(item.state)));
+        }
+    }
+    m_live->setTroubles(states, int(troubles.size()), m_castle);
 }
 
 void CastleMonitor::setPhase(Phase phase)
 {
     m_phase = phase;
-    m_run->setWatched(phase == Phase::Watching);
+    m_run->setWatched(phase == Phase::Watching && !m_isRefused);
+    drawTroubles();
     Q_EMIT changed();
 }
 

@@ -10,6 +10,7 @@
 namespace castello {
 
 class Selection;
+struct WatchShare;
 
 /// Watches the open castle while it lives and no run is on, and holds what it sees for the panels.
 class CastleMonitor : public QObject
@@ -38,6 +39,10 @@ public:
     /// What commands act on: what was chosen last, in Health or on the canvas.
     [[nodiscard]] std::optional<HealthItem> subject() const;
     void setSubject(const QString &id);
+    /// Whether that was the canvas.
+    [[nodiscard]] bool isSubjectSelected() const { return m_isSubjectSelected; }
+    /// The worst of what makes an item of the castle look unwell.
+    [[nodiscard]] std::optional<HealthItem> troubleOf(const QString &path) const;
 
     /// Whether the window is in front, where it looks more often.
     void setActive(bool isActive);
@@ -55,12 +60,10 @@ public:
 Q_SIGNALS:
     void changed(); ///< phase, summary, or the time that ages count to
     void usageChanged();
-    void subjectChanged(); ///< to another one
-    void attentionChanged(); ///< more or fewer items need it than at the look before
+    void subjectChanged(); ///< to another one, or by another way
+    void attentionChanged(int before); ///< another number of items needs it
 
 private:
-    struct Shared;
-
     void followWorld();
     void followLook(const std::optional<Error> &trouble);
     void followSelection();
@@ -68,6 +71,7 @@ private:
     void ended(const Result<void> &outcome);
     void halt(Phase phase);
     void forget();
+    void drawTroubles();
     void setPhase(Phase phase);
 
     RunController *m_run;
@@ -80,8 +84,11 @@ private:
     QString m_summary;
     QString m_subject;
     bool m_isActive = false;
+    bool m_isRefused = false;
+    bool m_isSubjectSelected = true;
+    Castle m_castle; ///< as it was when the watch began
     std::optional<WorldView> m_begunAt; ///< for the same world it does not begin twice by itself
-    std::shared_ptr<Shared> m_shared;
+    std::shared_ptr<WatchShare> m_shared;
     SideJob m_watch;
 };
 

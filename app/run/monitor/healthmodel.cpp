@@ -14,6 +14,7 @@ void HealthModel::reset(const QList<HealthItem> &items, const QDateTime &now)
     m_items.clear();
     m_rows.clear();
     m_counts.clear();
+    m_troubled.clear();
     m_now = now;
     for (const HealthItem &item : items) {
         add(item);
@@ -27,7 +28,7 @@ void HealthModel::apply(const HealthChanges &changes, const QDateTime &now)
     for (const HealthItem &item : changes.changed) {
         if (const int row = rowOf(item.id()); row >= 0) {
             --m_counts[std::exchange(m_items[row], item).state];
-            ++m_counts[item.state];
+            count(item);
             Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
         } else {
             beginInsertRows({}, rowCount(), rowCount());
@@ -46,7 +47,13 @@ void HealthModel::add(const HealthItem &item)
 {
     m_rows.insert(item.id(), rowCount());
     m_items.append(item);
+    count(item);
+}
+
+void HealthModel::count(const HealthItem &item)
+{
     ++m_counts[item.state];
+    item.needsAttention() ? void(m_troubled.insert(item.id())) : void(m_troubled.remove(item.id()));
 }
 
 void HealthModel::remove(int row)
@@ -54,6 +61,7 @@ void HealthModel::remove(int row)
     beginRemoveRows({}, row, row);
     const HealthItem item = m_items.takeAt(row);
     m_rows.remove(item.id());
+    m_troubled.remove(item.id());
     --m_counts[item.state];
     for (int &other : m_rows) {
         other -= other > row ? 1 : 0;
@@ -61,9 +69,14 @@ void HealthModel::remove(int row)
     endRemoveRows();
 }
 
-int HealthModel::attentionCount() const
+QList<HealthItem> HealthModel::troubles() const
 {
-    return rowCount() - m_counts[HealthState::Healthy] - m_counts[HealthState::Progressing];
+    QList<HealthItem> troubles;
+    for (const QString &id : m_troubled) {
+        troubles.append(m_items.at(rowOf(id)));
+    }
+    std::ranges::sort(troubles, comesBefore);
+    return troubles;
 }
 
 HealthState HealthModel::worstState() const

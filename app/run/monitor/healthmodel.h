@@ -6,6 +6,7 @@
 
 #include <QAbstractTableModel>
 #include <QIcon>
+#include <QSet>
 
 namespace castello {
 
@@ -25,7 +26,9 @@ public:
     [[nodiscard]] const QList<HealthItem> &items() const { return m_items; }
     [[nodiscard]] int rowOf(const QString &id) const { return m_rows.value(id, -1); }
     [[nodiscard]] const QDateTime &now() const { return m_now; } ///< by the castle's clock
-    [[nodiscard]] int attentionCount() const;
+    [[nodiscard]] int attentionCount() const { return int(m_troubled.size()); }
+    /// Those that need attention, the worst first.
+    [[nodiscard]] QList<HealthItem> troubles() const;
     [[nodiscard]] HealthState worstState() const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
@@ -36,11 +39,13 @@ public:
 
 private:
     void add(const HealthItem &item);
+    void count(const HealthItem &item);
     void remove(int row);
 
     QList<HealthItem> m_items;
     QHash<QString, int> m_rows; ///< by id
     QMap<HealthState, int> m_counts;
+    QSet<QString> m_troubled; ///< ids
     QDateTime m_now;
 };
 

@@ -171,4 +171,13 @@ void applyStyle(QApplication &application)
     follow();
 }
 
+void setRole(QWidget *widget, const QString &role)
+{
+    if (widget->property("role") != role) {
+        widget->setProperty("role", role);
+        widget->style()->unpolish(widget);
+        widget->style()->polish(widget);
+    }
+}
+
 } // namespace castello

@@ -4,11 +4,45 @@
 
 #include "app/window/commandpalette/fuzzymatch.h"
 
+#include <QDockWidget>
+
 #include <algorithm>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Whether it takes something away or breaks something, and so is never taken for a few of its
+/// letters.
+bool isDrastic(const QAction *action)
+{
+    static const QStringList ids
+        = QStringLiteral("edit.undo edit.redo edit.delete edit.countDown run.destroy run.resetLab "
+                         "flux.suspend cluster.restart cluster.drain")
+              .split(u' ');
+    return ids.contains(action->objectName()) || action->objectName().startsWith(u"drill.");
+}
+
+constexpr int kNotMeant = -1; ///< a score
+constexpr int kWholeWords = 1000; ///< more, for a text that begins with what was typed
+
+std::optional<int> scoreOf(const QAction *action, const QString &typed)
+{
+    const QString text = plainText(action);
+    if (!text.startsWith(typed, Qt::CaseInsensitive)) {
+        return isDrastic(action) ? std::nullopt : fuzzyScore(typed, text);
+    }
+    const bool endsAtAWord
+        = !typed.isEmpty() && (text.size() == typed.size() || !text.at(typed.size()).isLetter());
+    if (!endsAtAWord && isDrastic(action)) {
+        return kNotMeant;
+    }
+    return fuzzyScore(typed, text).value_or(0) + (endsAtAWord ? kWholeWords : 0);
+}
+
+} // namespace
 
 CommandModel::CommandModel(const ActionRegistry *actions, QObject *parent)
     : QAbstractListModel(parent)
@@ -26,9 +60,13 @@ void CommandModel::search(const QString &typed)
         qsizetype age; ///< place among those used last
     };
     QList<Hit> hits;
-    for (QAction *action : m_actions->actions()) {
-        const auto score = fuzzyScore(typed, plainText(action));
-        if (score && action->isVisible()) {
+    for (QAction *action :
+        m_actions->actions() + (typed.isEmpty() ? QList<QAction *>() : m_findables)) {
+        const auto score = scoreOf(action, typed.trimmed());
+        // Who types a panel's name wants to see it.
+        const bool hidesAPanel = !typed.isEmpty() && action->isChecked()
+            && qobject_cast<QDockWidget *>(action->parent());
+        if (score && action->isVisible() && !hidesAPanel) {
             const qsizetype age = m_actions->recent().indexOf(action);
             hits.append({action, *score, age < 0 ? m_actions->recent().size() : age});
         }
@@ -36,6 +74,7 @@ void CommandModel::search(const QString &typed)
     std::ranges::stable_sort(hits, [](const Hit &a, const Hit &b) {
         return std::pair(-a.score, a.age) < std::pair(-b.score, b.age);
     });
+    m_isFirstMeant = !hits.isEmpty() && hits.first().score != kNotMeant;
     beginResetModel();
     m_found.clear();
     for (const Hit &hit : hits) {

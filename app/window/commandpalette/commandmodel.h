@@ -20,6 +20,10 @@ public:
     explicit CommandModel(const ActionRegistry *actions, QObject *parent = nullptr);
 
     void search(const QString &typed);
+    /// What is found besides the commands once something is typed; they must outlive it.
+    void setFindables(const QList<QAction *> &findables) { m_findables = findables; }
+    /// Whether Enter may take the first hit.
+    [[nodiscard]] bool isFirstMeant() const { return m_isFirstMeant; }
     [[nodiscard]] QAction *actionAt(const QModelIndex &index) const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
@@ -28,6 +32,8 @@ public:
 private:
     const ActionRegistry *m_actions;
     QList<QAction *> m_found;
+    QList<QAction *> m_findables;
+    bool m_isFirstMeant = true;
 };
 
 } // namespace castello

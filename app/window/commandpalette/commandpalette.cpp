@@ -76,7 +76,7 @@ CommandPalette::CommandPalette(const ActionRegistry *actions, QWidget *parent)
     setAccessibleName(tr("Commands"));
     setAttribute(Qt::WA_DeleteOnClose);
     m_input->setObjectName(u"commandSearch"_s);
-    m_input->setPlaceholderText(tr("Type a few letters of any command"));
+    m_input->setPlaceholderText(tr("Find a command, a machine, an application or a setting"));
     m_input->setAccessibleName(tr("Search for a command"));
     m_input->setClearButtonEnabled(true);
     m_list->setObjectName(u"commandList"_s);
@@ -100,20 +100,30 @@ CommandPalette::CommandPalette(const ActionRegistry *actions, QWidget *parent)
     connect(m_list, &QListView::clicked, this, &CommandPalette::trigger);
     search({});
     const int width = std::min(560, parent->width() - 32);
-    resize(width, std::min(420, parent->height() - 80));
+    setFixedWidth(width);
     move(parent->mapToGlobal(QPoint((parent->width() - width) / 2, 56)));
     m_input->setFocus();
+}
+
+void CommandPalette::setFindables(const QList<QAction *> &findables)
+{
+    m_model->setFindables(findables);
 }
 
 void CommandPalette::search(const QString &typed)
 {
     m_model->search(typed);
-    m_list->setCurrentIndex(m_model->index(0));
+    m_list->setCurrentIndex(m_model->isFirstMeant() ? m_model->index(0) : QModelIndex());
     const bool isFound = m_model->rowCount() > 0;
     m_list->setVisible(isFound);
     m_nothing->setVisible(!isFound);
-    m_nothing->setText(tr("No command fits “%1”. Try fewer letters.").arg(typed.left(40)));
+    m_nothing->setText(tr("No command matches “%1”. Try fewer letters.").arg(typed.left(40)));
     m_input->setAccessibleDescription(isFound ? QString() : m_nothing->text());
+    constexpr int kMostRows = 12;
+    const int rows = std::min(m_model->rowCount(), kMostRows) * m_list->sizeHintForRow(0);
+    m_list->setFixedHeight(std::clamp(rows, 0, std::max(parentWidget()->height() - 140, 0)));
+    layout()->activate();
+    resize(width(), sizeHint().height());
 }
 
 bool CommandPalette::eventFilter(QObject *watched, QEvent *event)

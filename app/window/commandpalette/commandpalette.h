@@ -22,6 +22,8 @@ class CommandPalette : public QDialog
 public:
     /// `actions` must outlive it.
     CommandPalette(const ActionRegistry *actions, QWidget *parent);
+    /// As CommandModel::setFindables.
+    void setFindables(const QList<QAction *> &findables);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

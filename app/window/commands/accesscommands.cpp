@@ -41,7 +41,7 @@ AccessCommands::AccessCommands(
           };
     add(u"cluster.log"_s,
         tr("Show the &log"),
-        tr("Follows the log that tells most about what is selected"),
+        tr("Follows the most relevant log of the selection"),
         &AccessCommands::logWanted);
     add(u"cluster.console"_s,
         tr("Co&nsole"),
@@ -60,7 +60,7 @@ AccessCommands::AccessCommands(
         tr("Opens the application's address, or forwards a port to the workload"),
         &AccessCommands::openWorkload);
     add(u"cluster.longhorn"_s,
-        tr("Lon&ghorn's page…"),
+        tr("Lon&ghorn UI…"),
         tr("Forwards a port to Longhorn's web interface, and opens it"),
         [this] { openPage(kLonghorn); });
     add(u"cluster.traefik"_s,
@@ -128,10 +128,12 @@ QString AccessCommands::obstacleTo(const InnerPage &page) const
 Result<QUrl> AccessCommands::console() const
 {
     const auto subject = m_workspace->monitor.subject();
-    const bool hasScreen
-        = subject && (subject->kind == HealthKind::Machine || subject->kind == HealthKind::Host);
-    return providerPage(
-        *m_workspace, hasScreen ? subject->items.value(0) : QString(), ProviderPage::Console);
+    const QString path = subject ? subject->items.value(0) : QString();
+    // A VM that the castle no longer names has only its host's path.
+    const bool hasScreen = subject
+        && (subject->kind == HealthKind::Host
+            || (subject->kind == HealthKind::Machine && itemKindAt(path) == ItemKind::Machine));
+    return providerPage(*m_workspace, hasScreen ? path : QString(), ProviderPage::Console);
 }
 
 void AccessCommands::openShell()
@@ -181,7 +183,8 @@ void AccessCommands::openPage(const InnerPage &page)
                 tr("Forward a port to %1?").arg(name),
                 tr("Until you stop it or close the castle, every user and program of this computer "
                    "reaches it, also where it has no login. Nobody on the network does."),
-                tr("&Forward")},
+                tr("&Forward"),
+                true},
             [this, page] { forward(page); });
     } else if (!known->second.address.isEmpty()) {
         openInBrowser(known->second.address, name, m_parent);
@@ -206,12 +209,10 @@ void AccessCommands::forward(const InnerPage &page)
           });
     listener.onTrouble = added.job.relay<Error>([this](const Error &error) { fail(error); });
     const ForwardOrder order {page.workload, page.port};
-    added.job.start<void>(
-        [=](const std::stop_token &stop) {
-            return atLivingSite<void>(
-                *site,
-                [=](const SitePointer &at) { return forwardPort(at, order, listener, stop); },
-                stop);
+    added.job.startAt<void>(
+        *site,
+        [=](const SitePointer &at, const std::stop_token &stop) {
+            return forwardPort(at, order, listener, stop);
         },
         [this, page](const Result<void> &end) {
             m_forwards.erase(page.workload);
@@ -238,7 +239,7 @@ void AccessCommands::showForwards()
         const QString name = workload.section(u'/', 1);
         lines << (forward.address.isEmpty()
                 ? tr("Forwarding a port to %1…").arg(name)
-                : tr("%1 leads to %2.").arg(forward.address.toString(), name));
+                : tr("%1 forwards to %2.").arg(forward.address.toString(), name));
     }
     const QString id = u"forwardMessage"_s;
     const MessageAction stop {

@@ -60,12 +60,12 @@ void CanvasCommands::addCommands()
     };
     add(u"edit.countUp"_s,
         tr("One machine &more"),
-        tr("Counts the group of the selected item up"),
+        tr("Adds a machine to the selected group"),
         Qt::Key_Plus,
         [keys] { keys->stepCurrent(1); });
     add(u"edit.countDown"_s,
         tr("One machine &less"),
-        tr("Counts the group of the selected item down"),
+        tr("Removes a machine from the selected group"),
         Qt::Key_Minus,
         [keys] { keys->stepCurrent(-1); });
     add(u"edit.connect"_s,
@@ -80,17 +80,17 @@ void CanvasCommands::addCommands()
         &CanvasKeys::placeCurrent);
     add(u"edit.rename"_s,
         tr("Re&name"),
-        tr("Gives the selected item another name"),
+        tr("Renames the selected item"),
         Qt::Key_F2,
         &CanvasKeys::renameCurrent);
     add(u"edit.duplicate"_s,
         tr("Du&plicate"),
-        tr("Adds another one like each of the selected items"),
+        tr("Duplicates the selected items"),
         Qt::CTRL | Qt::Key_D,
         &CanvasKeys::duplicateSelected);
     add(u"edit.delete"_s,
         tr("&Delete"),
-        tr("Takes the selected items out of the castle"),
+        tr("Removes the selected items from the castle"),
         QKeySequence::Delete,
         &CanvasKeys::removeSelected);
     add(kOpenPage,

@@ -94,7 +94,9 @@ Result<void> FileCommands::open(const QString &path)
     }
     const auto opened = m_context.workspace->session.open(path);
     if (opened) {
-        m_context.settings->addRecentFile(path);
+        if (m_context.workspace->session.isReadable()) {
+            m_context.settings->addRecentFile(path);
+        }
         m_context.messages->dismiss(u"fileProblem"_s);
         Q_EMIT this->opened();
     }
@@ -156,16 +158,13 @@ void FileCommands::whenSafe(const std::function<void()> &next)
         next();
         return;
     }
-    auto *question = new QMessageBox(QMessageBox::Question,
-        tr("Unsaved changes"),
+    QMessageBox *question = makeQuestion(m_context.window,
+        u"unsavedQuestion"_s,
         tr("Save the changes to “%1”?").arg(m_context.workspace->session.title()),
-        QMessageBox::NoButton,
-        m_context.window);
-    question->setObjectName(u"unsavedQuestion"_s);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setInformativeText(tr("What is not saved is lost."));
-    QPushButton *save = question->addButton(tr("&Save"), QMessageBox::AcceptRole);
-    QPushButton *discard = question->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
+        tr("What is not saved is lost."));
+    QPushButton *save = addAnswer(question, u"saveChanges"_s, tr("&Save"), QMessageBox::AcceptRole);
+    const QPushButton *discard
+        = addAnswer(question, u"discardChanges"_s, tr("&Discard"), QMessageBox::DestructiveRole);
     question->addButton(tr("&Cancel"), QMessageBox::RejectRole);
     question->setDefaultButton(save);
     connect(save, &QPushButton::clicked, this, [this, next] { this->save(next); });

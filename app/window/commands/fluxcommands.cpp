@@ -34,20 +34,20 @@ FluxCommands::FluxCommands(
           };
     add(kCommands.at(0),
         tr("&Compare the cluster with Git"),
-        tr("Shows how the selected part, or everything that Flux brings about, differs from the "
-           "workloads repository; changes nothing"),
+        tr("Shows how the selected part, or everything Flux manages, differs from the workloads "
+           "repository; changes nothing"),
         FluxOrder::Compare);
     add(kCommands.at(1),
         tr("&Flux reconcile"),
-        tr("Brings the selected part, or everything, to what stands in the workloads repository"),
+        tr("Reconciles the selected part, or everything, with the workloads repository"),
         FluxOrder::Reconcile);
     add(kCommands.at(2),
         tr("Flux susp&end"),
-        tr("Flux keeps off the selected part, or off everything, whatever changes"),
+        tr("Suspends reconciliation of the selected part, or of everything"),
         FluxOrder::Suspend);
     add(kCommands.at(3),
         tr("Flux resu&me"),
-        tr("Ends the suspension of the selected part, or of everything"),
+        tr("Resumes the selected part, or everything"),
         FluxOrder::Resume);
     const auto follow = [this] { followState(); };
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);
@@ -62,7 +62,7 @@ void FluxCommands::followState()
     const bool isThere
         = world && world->world.gitOps && !world->world.gitOps->kustomizations.isEmpty();
     const QString why = !hasFlux(m_workspace->session.castle()) ? tr("The castle has no Flux")
-        : !isThere                  ? tr("Flux brings about nothing yet: deploy first")
+        : !isThere                  ? tr("Flux manages nothing yet: deploy first")
         : m_isAsking                ? tr("Flux has not answered yet")
         : m_workspace->run.isBusy() ? tr("Wait for the current run to end, or stop it")
                                     : QString();
@@ -105,16 +105,16 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
     if (!remarks.isEmpty()) {
         const bool differs = !std::ranges::all_of(*parts, &ObservedKustomization::isReady);
         const QString text = differs ? tr("The cluster differs from Git:\n%1")
-                                     : tr("As in Git, as far as it was compared:\n%1");
+                                     : tr("In sync with Git, as far as compared:\n%1");
         m_messages->post(
             {kFluxMessage, Message::Kind::Information, text.arg(remarks.join(u'\n')), {}});
         return;
     }
     const QString all = names.join(", "_L1);
     const bool isAsInGit = wanted == FluxOrder::Reconcile || wanted == FluxOrder::Compare;
-    const QString text = isAsInGit     ? tr("As in Git: %1").arg(all)
-        : wanted == FluxOrder::Suspend ? tr("Flux leaves alone: %1").arg(all)
-                                       : tr("Flux goes on with: %1").arg(all);
+    const QString text = isAsInGit     ? tr("Reconciled: %1").arg(all)
+        : wanted == FluxOrder::Suspend ? tr("Suspended: %1").arg(all)
+                                       : tr("Resumed: %1").arg(all);
     m_messages->post({kFluxMessage, Message::Kind::Success, text, {}});
     m_workspace->run.refresh();
 }

@@ -57,8 +57,8 @@ ImportPage::ImportPage(const QList<ImportNote> &notes, bool mayAsk, QWidget *par
 {
     setObjectName(u"importReport"_s);
     setWindowTitle(tr("Import"));
-    auto *heading = new QLabel(tr("This is how the castle comes of your cluster. Nothing is saved "
-                                  "or deployed yet; look at what was assumed and left out."));
+    auto *heading = new QLabel(tr("This castle was imported from your cluster. Nothing is saved or "
+                                  "deployed yet; review what was assumed and left out."));
     heading->setWordWrap(true);
     auto *table = new QTreeWidget;
     table->setAccessibleName(tr("What was read, assumed and left out"));

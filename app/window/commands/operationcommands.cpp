@@ -37,7 +37,7 @@ OperationCommands::OperationCommands(
     add(Kind::Restart,
         u"cluster.restart"_s,
         tr("&Restart…"),
-        tr("Drains and restarts the machine, or begins a rollout of the workload"));
+        tr("Drains and restarts the machine, or restarts the workload's pods"));
     add(Kind::Cordon, u"cluster.cordon"_s, tr("&Cordon…"), tr("Keeps new pods off the machine"));
     add(Kind::Drain,
         u"cluster.drain"_s,
@@ -56,6 +56,12 @@ OperationCommands::OperationCommands(
         &CastleMonitor::subjectChanged,
         this,
         &OperationCommands::followSubject);
+    connect(&workspace->run, &RunController::castleChanged, this, [this] {
+        if (m_performed.isEmpty()) { // what was agreed to goes on, and says whose it is
+            m_job.abandon();
+            end({});
+        }
+    });
     followSubject();
 }
 
@@ -67,7 +73,7 @@ void OperationCommands::whenIdle(const std::function<void()> &next)
     }
     confirm(m_parent,
         {u"leaveOperation"_s,
-            tr("“%1” is still going on. Close all the same?").arg(m_performed),
+            tr("“%1” is still running. Close anyway?").arg(m_performed),
             tr("The machine may stay cordoned or switched off until you do it again."),
             tr("&Stop and close")},
         next);
@@ -83,7 +89,7 @@ void OperationCommands::followSubject()
     const bool hasReplicas = type == u"Deployment" || type == u"StatefulSet";
     const QString common = m_workspace->monitor.phase() != CastleMonitor::Phase::Watching
         ? m_workspace->monitor.summary()
-        : m_job.isOn() ? tr("Wait for the operation that is going on, or stop it")
+        : m_job.isOn() ? tr("Wait for the current operation, or stop it")
                        : QString();
     const auto need = [&](Kind kind, bool isThere, const QString &what) {
         setObstacle(m_commands[kind], common.isEmpty() && !isThere ? what : common);
@@ -128,12 +134,10 @@ void OperationCommands::begin(Operation::Kind kind)
 void OperationCommands::plan(const JobSite &site, const Operation &operation)
 {
     m_job.abandon();
-    m_job.start<OperationPlan>(
-        [=](const std::stop_token &stop) {
-            return atLivingSite<OperationPlan>(
-                site,
-                [=](const SitePointer &at) { return planOperation(at, operation, stop); },
-                stop);
+    m_job.startAt<OperationPlan>(
+        site,
+        [=](const SitePointer &at, const std::stop_token &stop) {
+            return planOperation(at, operation, stop);
         },
         [=, this](const Result<OperationPlan> &told) {
             if (!end(told.transform([](const OperationPlan &) { }))) {
@@ -147,10 +151,11 @@ void OperationCommands::plan(const JobSite &site, const Operation &operation)
                 {u"performOperation"_s,
                     place,
                     (QStringList {steps} + told->consequences).join(u"\n\n"_s),
-                    m_commands[operation.kind]->text().remove(u'…')},
+                    m_commands[operation.kind]->text().remove(u'…'),
+                    operation.kind == Operation::Kind::Uncordon},
                 [=, this] { perform(site, operation, *told); });
         });
-    showProgress(tr("Looking at what would happen…"));
+    showProgress(tr("Checking the impact…"));
 }
 
 void OperationCommands::perform(
@@ -158,24 +163,25 @@ void OperationCommands::perform(
 {
     m_job.abandon();
     m_performed = agreed.title;
-    const auto say = m_job.relay<QString>([this](const QString &text) { showProgress(text); });
-    m_job.start<void>(
-        [=](const std::stop_token &stop) {
-            return atLivingSite<void>(
-                site,
-                [=](const SitePointer &at) {
-                    return performOperation(at, operation, agreed, say, stop);
-                },
-                stop);
+    const QString castle = site.castle.name + u": "_s;
+    const auto say = m_job.relay<QString>(
+        [this, castle](const QString &text) { showProgress(castle + text); });
+    m_job.startAt<void>(
+        site,
+        [=](const SitePointer &at, const std::stop_token &stop) {
+            return performOperation(at, operation, agreed, say, stop);
         },
-        [this, title = agreed.title](const Result<void> &done) {
+        [this, castle, title = agreed.title](const Result<void> &done) {
             if (end(done)) {
-                m_messages->post(
-                    {kOperationMessage, Message::Kind::Success, tr("Done: %1").arg(title), {}});
+                m_messages->post({kOperationMessage,
+                    Message::Kind::Success,
+                    castle + tr("Done: %1").arg(title),
+                    {},
+                    true});
             }
             m_workspace->monitor.lookNow();
         });
-    showProgress(agreed.title);
+    showProgress(castle + agreed.title);
 }
 
 void OperationCommands::showProgress(const QString &text)

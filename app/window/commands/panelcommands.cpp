@@ -42,7 +42,8 @@ PanelCommands::PanelCommands(
     const QHash<QString, Qt::Key> letters {{u"health"_s, Qt::Key_H},
         {u"events"_s, Qt::Key_E},
         {u"logs"_s, Qt::Key_G},
-        {u"usage"_s, Qt::Key_M}};
+        {u"usage"_s, Qt::Key_M},
+        {u"drills"_s, Qt::Key_D}};
     int number = 0; // 0 is the canvas
     for (const QString &panel : QStringList {u"canvas"_s} + workbench->panelIds()) {
         const auto *dock = workbench->findChild<QDockWidget *>(panel, Qt::FindDirectChildrenOnly);

@@ -31,6 +31,8 @@ RunCommands::RunCommands(Workspace *workspace, ActionRegistry *actions, QWidget 
     connect(
         &workspace->run, &RunController::passphraseWanted, this, &RunCommands::askForPassphrase);
     connect(&workspace->run, &RunController::codeWanted, this, &RunCommands::askForCode);
+    connect(
+        &workspace->run, &RunController::labOccupied, this, &RunCommands::askToReplaceRehearsal);
     connect(&workspace->run, &RunController::runStarted, this, [this] {
         Q_EMIT panelWanted(u"run"_s);
     });
@@ -56,7 +58,7 @@ void RunCommands::addCommands()
     RunController *run = &m_workspace->run;
     add(u"castle.validate"_s,
         tr("&Validate"),
-        tr("Shows everything that is wrong or doubtful in the castle"),
+        tr("Shows all errors and warnings in the castle"),
         Qt::Key_F7,
         [this] { Q_EMIT problemsWanted(); });
     add(u"run.plan"_s,
@@ -69,17 +71,17 @@ void RunCommands::addCommands()
         });
     add(u"run.deploy"_s,
         tr("&Deploy"),
-        tr("Plans, asks, and makes the world as the castle is drawn"),
+        tr("Plans, asks, and deploys the castle as drawn"),
         Qt::Key_F9,
         [run] { run->deploy(); });
     add(u"run.destroy"_s,
         tr("De&stroy…"),
-        tr("Plans, asks, and takes away every machine of this castle"),
+        tr("Plans, asks, and destroys every machine of this castle"),
         Qt::SHIFT | Qt::Key_F9,
         [run] { run->destroy(); });
     add(u"run.pause"_s,
         tr("Pa&use the run"),
-        tr("Starts no more steps until the run goes on; what has begun is let finish"),
+        tr("Starts no new steps until you continue; running steps finish"),
         Qt::CTRL | Qt::SHIFT | Qt::Key_Period,
         [run] { run->setPaused(!run->isPaused()); });
     add(u"run.cancel"_s,
@@ -89,12 +91,12 @@ void RunCommands::addCommands()
         [run] { run->cancel(); });
     add(u"run.resume"_s,
         tr("&Resume the unfinished run"),
-        tr("Plans what is left of a run that did not come to its end, and carries it out"),
+        tr("Plans what is left of an unfinished run, and carries it out"),
         Qt::CTRL | Qt::Key_F9,
         [run] { run->resume(); });
     add(u"run.refresh"_s,
-        tr("&Look at the world again"),
-        tr("Asks the provider how the machines stand"),
+        tr("Refres&h"),
+        tr("Asks the provider for the machines' state"),
         Qt::Key_F5,
         [run] { run->refresh(); });
     add(u"run.resetLab"_s,
@@ -110,7 +112,7 @@ QString RunCommands::obstacleTo(Plan::Purpose purpose) const
         return tr("Wait for the current run to end, or stop it");
     }
     if (!m_workspace->session.isReadable()) {
-        return tr("The text is no castle now: correct it first");
+        return tr("The text is not a valid castle: fix it first");
     }
     const int errors = countObstacles(m_workspace->session.diagnostics(), purpose);
     return errors == 0 ? QString() : tr("Correct %n problem(s) first", nullptr, errors);
@@ -128,7 +130,7 @@ void RunCommands::followState()
                                : tr("No run of this castle is unfinished"));
     using Activity = RunController::Activity;
     QAction *pause = m_actions->action(u"run.pause"_s);
-    pause->setText(run.isPaused() ? tr("Go &on with the run") : tr("Pa&use the run"));
+    pause->setText(run.isPaused() ? tr("C&ontinue the run") : tr("Pa&use the run"));
     setObstacle(pause, run.activity() == Activity::Running ? QString() : tr("Nothing is running"));
     setObstacle(m_actions->action(u"run.cancel"_s),
         run.activity() == Activity::Cancelling ? tr("It is stopping already")
@@ -136,7 +138,7 @@ void RunCommands::followState()
                                                : QString());
     setObstacle(m_actions->action(u"run.resetLab"_s),
         run.isBusy()                    ? tr("Wait for the current run to end, or stop it")
-            : run.place() != Place::Lab ? tr("Choose the lab as the place first")
+            : run.place() != Place::Lab ? tr("Choose the lab as provider first")
             : !run.isLabThere()         ? tr("No lab runs; a rehearsal starts it")
                                         : QString());
     setObstacle(m_actions->action(u"run.refresh"_s),
@@ -147,21 +149,32 @@ void RunCommands::askForConsent(const Plan &plan)
 {
     Q_EMIT panelWanted(u"plan"_s);
     const RunController &run = m_workspace->run;
-    auto *dialog = new ConsentDialog(plan,
-        run.place(),
-        run.clockFactor(),
-        placeText(m_workspace->session.castle(), run.place()),
-        m_window);
+    auto *dialog = new ConsentDialog(
+        plan, m_workspace->session.castle(), run.place(), run.clockFactor(), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, &m_workspace->run, &RunController::carryOut);
     dialog->open();
+}
+
+void RunCommands::askToReplaceRehearsal()
+{
+    confirm(m_window,
+        {u"replaceRehearsal"_s,
+            tr("Replace the earlier rehearsal?"),
+            tr("Its simulated machines have the addresses that “%1” needs. Replacing removes every "
+               "rehearsal from the lab, then deploys. Castle files and real hardware are not "
+               "touched.")
+                .arg(m_workspace->session.title()),
+            tr("&Replace and deploy"),
+            true},
+        [this] { m_workspace->run.replaceRehearsal(); });
 }
 
 void RunCommands::askToResetLab()
 {
     confirm(m_window,
         {u"resetLab"_s,
-            tr("Shall the lab be emptied?"),
+            tr("Reset the lab?"),
             tr("Every machine that was rehearsed there is lost, of other castles too. Castle files "
                "and real hardware are not touched."),
             tr("&Reset")},
@@ -211,21 +224,16 @@ void RunCommands::whenIdle(const std::function<void()> &next)
         next(); // looking and planning change nothing and may be dropped
         return;
     }
-    auto *question = new QMessageBox(QMessageBox::Question,
+    QMessageBox *question = makeQuestion(m_window,
+        u"runningQuestion"_s,
         tr("A run is in progress"),
-        tr("Castello is at work. What do you want to do?"),
-        QMessageBox::NoButton,
-        m_window);
-    question->setObjectName(u"runningQuestion"_s);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setInformativeText(
-        tr("A run that is stopped leaves everything as it is then. The next start offers to "
-           "resume it."));
-    QPushButton *wait = question->addButton(tr("&Wait, then close"), QMessageBox::AcceptRole);
-    QPushButton *stop = question->addButton(tr("&Stop and close"), QMessageBox::DestructiveRole);
+        tr("A run that is stopped leaves everything as it is then. The next start offers to resume "
+           "it."));
+    QPushButton *wait
+        = addAnswer(question, u"waitAndClose"_s, tr("&Wait, then close"), QMessageBox::AcceptRole);
+    const QPushButton *stop = addAnswer(
+        question, u"stopAndClose"_s, tr("&Stop and close"), QMessageBox::DestructiveRole);
     question->addButton(tr("&Cancel"), QMessageBox::RejectRole);
-    wait->setObjectName(u"waitAndClose"_s);
-    stop->setObjectName(u"stopAndClose"_s);
     question->setDefaultButton(wait);
     connect(wait, &QPushButton::clicked, this, [this, next] { continueWhenIdle(next); });
     connect(stop, &QPushButton::clicked, this, [this, next] {

@@ -37,6 +37,7 @@ private:
     [[nodiscard]] QString obstacleTo(Plan::Purpose purpose) const;
     void askForConsent(const Plan &plan);
     void askToResetLab();
+    void askToReplaceRehearsal();
     void askForPassphrase();
     void askForCode(const QString &user, const QString &server);
     void continueWhenIdle(const std::function<void()> &next);

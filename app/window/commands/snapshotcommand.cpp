@@ -62,8 +62,8 @@ SnapshotCommand::SnapshotCommand(
     , m_messages(messages)
 {
     describe(m_action,
-        tr("Keeps what the cluster's etcd holds beside the castle, encrypted for its operators. "
-           "After a loss “castello recover” brings it back, on the command line"));
+        tr("Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, "
+           "restore it with “castello recover” on the command line"));
     connect(m_action, &QAction::triggered, this, &SnapshotCommand::begin);
     // The engine's thread ends when its jobs have, before this object does.
     connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { requestStop(); });
@@ -146,7 +146,7 @@ void SnapshotCommand::showEnd(const Result<KeptEtcd> &kept)
     }
     m_messages->post({kSnapshotMessage,
         Message::Kind::Success,
-        tr("What etcd holds is kept in %1 (%2).", "file, size")
+        tr("etcd snapshot saved to %1 (%2).", "file, size")
             .arg(QDir::toNativeSeparators(kept->backup.path),
                 QLocale().formattedDataSize(kept->backup.bytes)),
         {}});

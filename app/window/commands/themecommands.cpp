@@ -13,7 +13,7 @@ ThemeCommands::ThemeCommands(Settings *settings, ActionRegistry *actions, QObjec
     , m_settings(settings)
     , m_actions(actions)
 {
-    const QStringList texts {tr("Theme as the &system"), tr("&Light theme"), tr("&Dark theme")};
+    const QStringList texts {tr("&System theme"), tr("&Light theme"), tr("&Dark theme")};
     const QStringList purposes {tr("Light or dark, as the system is"),
         tr("Dark text on a light ground"),
         tr("Light text on a dark ground")};

@@ -51,9 +51,8 @@ void FileGuard::askAboutConflict()
     const bool isModified = m_session->isModified();
     m_messages->post({kMessage,
         Message::Kind::Warning,
-        isModified
-            ? tr("“%1” was changed by another program, and here too. Which one counts?").arg(name)
-            : tr("“%1” was changed by another program.").arg(name),
+        isModified ? tr("“%1” was changed by another program, and here too. Keep which?").arg(name)
+                   : tr("“%1” was changed by another program.").arg(name),
         {
             {u"reloadButton"_s,
                 isModified ? tr("Re&load, dropping mine") : tr("Re&load"),

@@ -35,11 +35,9 @@ RecoveryDialog::RecoveryDialog(const Recovery &recovery, QWidget *parent)
     resize(720, 480);
     const QString when = QLocale().toString(recovery.savedAt, QLocale::ShortFormat);
     auto *question = new QLabel(recovery.castleFile.isEmpty()
-            ? tr("Castello ended before a castle that was never saved could be. This is how it "
-                 "stood at %1.")
-                  .arg(when)
-            : tr("Castello ended before the changes to “%1” were saved. This is what was changed "
-                 "until %2.")
+            ? tr("Castello quit before a new castle was saved. This is its state at %1.").arg(when)
+            : tr("Castello quit before the changes to “%1” were saved. These are the changes up to "
+                 "%2.")
                   .arg(QFileInfo(recovery.castleFile).fileName(), when),
         this);
     question->setTextFormat(Qt::PlainText);

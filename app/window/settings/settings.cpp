@@ -44,6 +44,7 @@ Preferences Settings::preferences() const
     preferences.keyStore = m_file.value("keyStore", preferences.keyStore).toString();
     preferences.labSpeed
         = std::clamp(m_file.value("labSpeed", preferences.labSpeed).toDouble(), 1.0, 1000.0);
+    preferences.wheelZooms = m_file.value("wheelZooms").toBool();
     preferences.autosaveSeconds
         = std::clamp(m_file.value("autosaveSeconds", preferences.autosaveSeconds).toInt(), 5, 30);
     return preferences;
@@ -56,6 +57,7 @@ void Settings::setPreferences(const Preferences &preferences)
         QByteArray(QMetaEnum::fromType<Theme::Scheme>().valueToKey(int(preferences.scheme))));
     m_file.setValue("keyStore", preferences.keyStore);
     m_file.setValue("labSpeed", preferences.labSpeed);
+    m_file.setValue("wheelZooms", preferences.wheelZooms);
     m_file.setValue("autosaveSeconds", preferences.autosaveSeconds);
 }
 

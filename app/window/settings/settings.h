@@ -23,6 +23,7 @@ struct Preferences
     QString keyStore = QStringLiteral("keychain");
     double labSpeed = 20; ///< how much faster than life
     int autosaveSeconds = 20; ///< at most this long until unsaved work is put aside
+    bool wheelZooms = false; ///< else it scrolls the canvas; with Ctrl it does the other
     friend bool operator==(const Preferences &, const Preferences &) = default;
 };
 

@@ -113,7 +113,7 @@ void SettingsDialog::addLanguage(QFormLayout *form)
 {
     m_language = new QComboBox(this);
     m_language->setObjectName(u"languageChoice"_s);
-    m_language->addItem(tr("As the system", "language"), QString());
+    m_language->addItem(tr("System default", "language"), QString());
     m_language->addItem(u"English"_s, u"en"_s); // each by its own name
     m_language->addItem(u"Italiano"_s, u"it"_s);
     m_language->setCurrentIndex(m_language->findData(m_settings->preferences().language));
@@ -125,11 +125,17 @@ void SettingsDialog::addTheme(QFormLayout *form)
 {
     m_theme = new QComboBox(this);
     m_theme->setObjectName(u"themeChoice"_s);
-    m_theme->addItem(tr("As the system", "light or dark"), int(Theme::Scheme::System));
+    m_theme->addItem(tr("System default", "light or dark"), int(Theme::Scheme::System));
     m_theme->addItem(tr("Light", "theme"), int(Theme::Scheme::Light));
     m_theme->addItem(tr("Dark", "theme"), int(Theme::Scheme::Dark));
     m_theme->setCurrentIndex(m_theme->findData(int(m_settings->preferences().scheme)));
     form->addRow(tr("&Theme"), m_theme);
+
+    m_wheel = new QComboBox(this);
+    m_wheel->setObjectName(u"mouseWheel"_s);
+    m_wheel->addItems({tr("Scrolls; with Ctrl it zooms"), tr("Zooms; with Ctrl it scrolls")});
+    m_wheel->setCurrentIndex(m_settings->preferences().wheelZooms ? 1 : 0);
+    form->addRow(tr("&Mouse wheel"), m_wheel);
 }
 
 void SettingsDialog::addKeyStore(QFormLayout *form)
@@ -161,7 +167,7 @@ void SettingsDialog::addNumbers(QFormLayout *form)
     m_labSpeed->setObjectName(u"labSpeed"_s);
     m_labSpeed->setRange(1, 1000);
     m_labSpeed->setDecimals(0);
-    m_labSpeed->setSuffix(tr("× life", "speed of the lab"));
+    m_labSpeed->setSuffix(tr("× real time", "speed of the lab"));
     m_labSpeed->setValue(m_settings->preferences().labSpeed);
     form->addRow(tr("Speed of the la&b"), m_labSpeed);
     m_autosave = new QSpinBox(this);
@@ -169,7 +175,7 @@ void SettingsDialog::addNumbers(QFormLayout *form)
     m_autosave->setRange(5, 30);
     m_autosave->setSuffix(tr(" s", "seconds"));
     m_autosave->setValue(m_settings->preferences().autosaveSeconds);
-    form->addRow(tr("Put unsaved &work aside every"), m_autosave);
+    form->addRow(tr("Autosa&ve every"), m_autosave);
 }
 
 QWidget *SettingsDialog::makeShortcutsPage()
@@ -191,7 +197,7 @@ QWidget *SettingsDialog::makeShortcutsPage()
     table->setColumnWidth(ShortcutModel::ShortcutColumn, 150);
     table->setColumnWidth(ShortcutModel::ConflictColumn, 170);
     m_conflict = makeNote({}, page);
-    auto *reset = new QPushButton(tr("Back to &defaults"), page);
+    auto *reset = new QPushButton(tr("Restore &defaults"), page);
     reset->setObjectName(u"resetShortcuts"_s);
     auto *row = new QHBoxLayout;
     row->addWidget(m_conflict, 1);
@@ -201,7 +207,7 @@ QWidget *SettingsDialog::makeShortcutsPage()
     column->addLayout(row);
     const auto showHint = [this] {
         m_conflict->setText(m_shortcuts->hasConflicts()
-                ? tr("Some commands share a shortcut; only one of them will hear it.")
+                ? tr("Some commands share a shortcut; it triggers only one of them.")
                 : tr("F2 on a command records its keys."));
     };
     connect(m_shortcuts, &ShortcutModel::dataChanged, this, showHint);
@@ -221,6 +227,7 @@ Preferences SettingsDialog::chosen() const
     }
     preferences.labSpeed = m_labSpeed->value();
     preferences.autosaveSeconds = m_autosave->value();
+    preferences.wheelZooms = m_wheel->currentIndex() == 1;
     return preferences;
 }
 

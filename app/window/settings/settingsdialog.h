@@ -49,6 +49,7 @@ private:
     QLineEdit *m_keyFile = nullptr;
     QDoubleSpinBox *m_labSpeed = nullptr;
     QSpinBox *m_autosave = nullptr;
+    QComboBox *m_wheel = nullptr;
     QLabel *m_conflict = nullptr;
 };
 

@@ -54,8 +54,9 @@ Async<QString> describeKeeping(SitePointer site, std::stop_token stop)
     if (kept->commits > 0) {
         names.append(Text::tr("%n commit(s) of yours", nullptr, kept->commits));
     }
-    co_return names.isEmpty() ? QString()
-                              : Text::tr("%1 gets: %2").arg(remote, names.join(", "_L1));
+    const QString form
+        = site->isLab ? Text::tr("the lab's stand-in for %1 gets: %2") : Text::tr("%1 gets: %2");
+    co_return names.isEmpty() ? QString() : form.arg(remote, names.join(", "_L1));
 }
 
 Async<void> keepInfrastructure(SitePointer site, std::stop_token stop)

@@ -48,7 +48,7 @@ Async<QStringList> partsMeant(KubernetesObjects objects, QString part, std::stop
     if (meant.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
             names.isEmpty()
-                ? Text::tr("Flux brings about nothing on this cluster; deploy the castle first")
+                ? Text::tr("Flux manages nothing on this cluster; deploy the castle first")
                 : Text::tr("Flux has no part “%1”; there are: %2").arg(part, names.join(", "_L1)));
     }
     co_return meant;

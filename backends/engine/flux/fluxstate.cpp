@@ -201,7 +201,7 @@ ObservedKustomization stateOf(const QJsonObject &kustomization, const QString &r
         || kustomization[u"status"][u"lastAppliedRevision"].toString() == revision;
     const QString name = kustomization["metadata"_L1]["name"_L1].toString();
     if (isSuspended(kustomization)) {
-        return {name, true, Text::tr("rests: somebody told Flux to leave it as it is"), true};
+        return {name, true, Text::tr("Suspended"), true};
     }
     return {name,
         isOfRevision && hasCondition(kustomization, u"Ready"_s),
@@ -291,7 +291,7 @@ Async<void> observeGitOps(ClusterPointer cluster,
         if (!observed) { // nothing is done about what is not known
             seen.isInstalled = seen.isConnected = true;
             seen.trouble
-                = Text::tr("Flux could not be looked at: %1").arg(observed.error().toString());
+                = Text::tr("Flux could not be checked: %1").arg(observed.error().toString());
         }
     }
     // Nothing that lives is held up by a repository that is away; before there is anything, what is

@@ -98,6 +98,8 @@ HealthNews digest(Lookout &lookout)
     HealthNews news {nextReport(lookout.report, assessHealth(lookout.seen), now)};
     news.summary = news.report.summary();
     news.measuredAt = lookout.measuredAt;
+    news.isRefused = std::ranges::contains(
+        lookout.seen.providerTroubles, ErrorCode::PermissionDenied, &Error::code);
     news.changes = changesBetween(lookout.report, news.report);
     news.events = lookout.records.keepEvents(
         std::exchange(lookout.pendingEvents, {}) + healthEvents(lookout.report, news.report), now);

@@ -194,7 +194,7 @@ Result<MachineApiPointer> Lookout::talos(const QString &name) const
     }
     if (!address || !cluster->hasAccess()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("%1 is no machine that lives; deploy it first").arg(name));
+            Text::tr("%1 is not a deployed machine; deploy it first").arg(name));
     }
     return cluster->runningTalos(*address);
 }

@@ -67,6 +67,7 @@ struct HealthNews
     QDateTime measuredAt {}; ///< what has no point since then is gone, or did not answer
     std::optional<Error> recordsTrouble {};
     bool haveVmsChanged = false; ///< or their hosts, by what the providers tell
+    bool isRefused = false; ///< by a provider, which is then not asked again
 };
 
 /// Judges what was seen, and keeps the events. The report is not kept yet.

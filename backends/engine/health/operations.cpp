@@ -153,7 +153,7 @@ Async<Prepared> prepareRestart(LookoutPointer lookout, QString name, std::stop_t
     }
     if (!seen.isDown(name)) {
         prepared.told.consequences
-            << Text::tr("While it is away: %1").arg(consequenceOfLosing(seen, {name}));
+            << Text::tr("While it is down: %1").arg(consequenceOfLosing(seen, {name}));
     }
     if (isReady(name) && plan->steps.first().kind != StepKind::CordonAndDrain) {
         prepared.told.consequences << Text::tr("It is not drained: its pods have nowhere to go.");
@@ -239,8 +239,8 @@ Async<void> runPatch(Prepared prepared, Operation operation, Say say, std::stop_
     if (operation.kind == Kind::Drain) {
         const std::function<void(DrainProgress)> progress = [&say](const DrainProgress &drain) {
             say(drain.blockedPod.isEmpty()
-                    ? Text::tr("%n pod(s) still to leave", nullptr, drain.remaining)
-                    : Text::tr("%1 may not leave yet: %2").arg(drain.blockedPod, drain.reason));
+                    ? Text::tr("%n pod(s) left to evict", nullptr, drain.remaining)
+                    : Text::tr("%1 cannot be evicted yet: %2").arg(drain.blockedPod, drain.reason));
         };
         CASTELLO_CO_CHECK(kubernetes.drain(operation.target,
             DrainScope::WhatMovesOn,

@@ -28,6 +28,9 @@ Result<LogSource> containerIn(const ObservedCastle &seen, const QString &name)
 Async<void> joinToPod(
     LookoutPointer lookout, ForwardOrder order, QTcpSocket *connection, std::stop_token stop)
 {
+    if (lookout->seen.kubernetesTrouble) {
+        CASTELLO_CO_CHECK(lookAtObjects(lookout, Watched::Pods, stop));
+    }
     const auto pod = containerIn(lookout->seen, order.name);
     if (!pod) {
         co_return std::unexpected(pod.error());

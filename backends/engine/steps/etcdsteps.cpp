@@ -237,7 +237,7 @@ Async<void> awaitEtcdElsewhere(
             if (!isHealthy && !mayPass(isHealthy.error())) {
                 co_return std::unexpected(isHealthy.error());
             }
-            context->report(Text::tr("etcd to be well on %1").arg(other.name));
+            context->report(Text::tr("etcd to be healthy on %1").arg(other.name));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
         }
     }

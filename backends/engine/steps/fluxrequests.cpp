@@ -29,8 +29,7 @@ std::optional<Error> closedDoor(const QJsonObject &source, const QString &asked,
 {
     if (isSuspended(source)) {
         return Error {ErrorCode::Conflict,
-            Text::tr("Flux was told to leave the repository unread; “castello flux resume” lets it "
-                     "read again"),
+            Text::tr("Flux's Git source is suspended; “castello flux resume” resumes it"),
             {},
             {}};
     }
@@ -120,8 +119,7 @@ Async<std::optional<Error>> lostDependency(KubernetesObjects objects,
         }
         if (found && isSuspended(*found)) {
             co_return Error {ErrorCode::Conflict,
-                Text::tr("%1 needs %2, which Flux was told to leave as it is; “castello flux "
-                         "resume” lets it go on")
+                Text::tr("%1 needs %2, which is suspended; “castello flux resume” resumes it")
                     .arg(refOf(kustomization).name, name),
                 {},
                 {}};

@@ -129,7 +129,7 @@ Async<QString> awaitReady(
             if (!missing && !mayPass(missing.error())) {
                 co_return std::unexpected(missing.error());
             }
-            condition = missing ? missing->condition : Text::tr("the machine to say how it is");
+            condition = missing ? missing->condition : Text::tr("the machine to report its state");
         }
         if (!isReady && own && *own && ++looksAtNotReady == kLooksForPodNetwork) {
             CASTELLO_CO_CHECK(requirePodNetwork(cluster, *kubernetes, stop));
@@ -170,7 +170,7 @@ Async<QString> cordonAndDrain(
     }
     const auto progress = [context](const DrainProgress &drain) {
         context->report(drain.blockedPod.isEmpty()
-                ? Text::tr("%1 pods to leave").arg(drain.remaining)
+                ? Text::tr("%1 pods to be evicted").arg(drain.remaining)
                 : Text::tr("%1 to be allowed to leave: %2").arg(drain.blockedPod, drain.reason));
     };
     const DrainScope scope = cluster->findMachine(*step.machine) != nullptr

@@ -28,6 +28,7 @@ public:
 
     /// An empty subject is all of its kind; of an image, a part of its name is enough.
     void add(Mishap mishap, const QString &subject = {}) { m_subjects[mishap].append(subject); }
+    void end(Mishap mishap, const QString &subject) { m_subjects[mishap].removeOne(subject); }
     [[nodiscard]] bool hits(Mishap mishap, const QString &name = {}) const;
 
 private:

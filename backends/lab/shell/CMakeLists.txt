@@ -11,6 +11,7 @@ target_link_libraries(castello_lab_http PUBLIC castello_model Qt6::Network)
 castello_add_library(castello_lab_shell)
 target_sources(castello_lab_shell PRIVATE
     controlsocket.cpp
+    drills.cpp
     githost.cpp
     lablog.cpp
     labservers.cpp

@@ -6,6 +6,7 @@
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/core/operations/vmclone.h"
 #include "backends/lab/guests/flux/fluxrelease.h"
+#include "backends/lab/shell/drills.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -185,6 +186,8 @@ const QMap<QString, LabShell::Control> &LabShell::controls()
         {u"trouble"_s, &LabShell::addTrouble},
         {u"mishap"_s, &LabShell::addMishap},
         {u"outage"_s, &LabShell::beginOutage},
+        {u"drill"_s, &LabShell::drill},
+        {u"vitals"_s, &LabShell::vitals},
         {u"secretRead"_s, &LabShell::secretRead},
         {u"secretWrite"_s, &LabShell::secretWrite},
         {u"secretRemove"_s, &LabShell::secretRemove},
@@ -371,6 +374,16 @@ QJsonObject LabShell::beginOutage(const QJsonObject &request)
     }
     loseHost(m_universe->world, host, std::chrono::seconds(request[u"seconds"_s].toInt()));
     return {};
+}
+
+QJsonObject LabShell::drill(const QJsonObject &request)
+{
+    return done(beginDrill(*m_universe, request));
+}
+
+QJsonObject LabShell::vitals(const QJsonObject &request)
+{
+    return vitalsOf(*m_universe, request);
 }
 
 QJsonObject LabShell::secretRead(const QJsonObject &request)

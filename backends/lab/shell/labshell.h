@@ -71,6 +71,8 @@ private:
     [[nodiscard]] QJsonObject beginOutage(const QJsonObject &request);
     [[nodiscard]] QJsonObject addTrouble(const QJsonObject &request);
     [[nodiscard]] QJsonObject addMishap(const QJsonObject &request);
+    [[nodiscard]] QJsonObject drill(const QJsonObject &request);
+    [[nodiscard]] QJsonObject vitals(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRead(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretWrite(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRemove(const QJsonObject &request);

@@ -38,8 +38,8 @@ std::unexpected<Error> explain(QKeychain::Error error, const QString &words)
         return failure(ErrorCode::Unreachable,
             Text::tr(
                 "the system keychain cannot be used; log in to a desktop with a running keychain "
-                "(gnome-keyring, KWallet), or keep the secrets in a passphrase file: --keys "
-                "file:PATH"),
+                "(gnome-keyring, KWallet), or keep the secrets in a passphrase file: in the "
+                "window's Settings, or with --keys file:PATH"),
             words);
     }
 }

@@ -107,7 +107,7 @@ void checkProcessors(const Castle &castle, Findings &findings)
                 path,
                 Text::tr("Talos does not run on a processor like %1").arg(group.proxmox.cpuType),
                 {},
-                quickfix::remove(path, Text::tr("Take the usual type")));
+                quickfix::remove(path, Text::tr("Use the default type")));
         }
     }
 }

@@ -71,7 +71,11 @@ bool CanvasKeys::press(int key, Qt::KeyboardModifiers modifiers)
         return goOn(-1);
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        Q_EMIT inspectorWanted();
+        if (m_canvas->isEmpty() && m_canvas->session()->isReadable()) {
+            m_canvas->addSmallCluster(); // the button that stands out there
+        } else {
+            Q_EMIT inspectorWanted();
+        }
         return true;
     case Qt::Key_Escape:
         if (!m_canvas->cancelGesture()) {

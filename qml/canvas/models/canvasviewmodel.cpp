@@ -6,6 +6,7 @@
 #include "model/providers/providerkind.h"
 #include "qml/canvas/scene/itemtip.h"
 #include "qml/canvas/scene/scenebuilder.h"
+#include "qml/canvas/scene/scenemetrics.h"
 
 #include <algorithm>
 #include <utility>
@@ -74,6 +75,7 @@ CanvasViewModel::CanvasViewModel(
     }
     connect(live, &LiveState::worldChanged, this, &CanvasViewModel::scheduleUpdate);
     connect(live, &LiveState::planChanged, this, &CanvasViewModel::scheduleUpdate);
+    connect(live, &LiveState::troublesChanged, this, &CanvasViewModel::scheduleUpdate);
     connect(live, &LiveState::progressChanged, this, [this](const StepId &step) {
         if (step.isEmpty()) { // the run began or ended
             scheduleUpdate();
@@ -84,13 +86,13 @@ CanvasViewModel::CanvasViewModel(
         m_items.setSelection(m_selection->paths());
     });
     connect(selection, &Selection::revealRequested, this, &CanvasViewModel::reveal);
-    connect(session, &DocumentSession::pathChanged, this, [this] {
-        m_fitsNext = m_session->undoStack()->count() == 0; // opened, not saved elsewhere
-        scheduleUpdate();
+    connect(session, &DocumentSession::replaced, this, [this] { m_isNew = m_isUntouched = true; });
+    connect(selection, &Selection::made, this, [this] {
+        m_isUntouched &= m_selection->paths().isEmpty();
     });
     connect(&m_viewport, &CanvasViewport::sizeChanged, this, [this] {
-        if (m_viewport.isFitted()) {
-            zoomToFit();
+        if (m_isUntouched && m_viewport.isAtFirstView()) {
+            showFirstView();
         }
     });
     update();
@@ -157,7 +159,11 @@ void CanvasViewModel::click(const QString &key, Qt::KeyboardModifiers modifiers)
     const QString path = item == nullptr ? QString() : item->path;
     const bool adds = modifiers.testAnyFlags(Qt::ControlModifier | Qt::ShiftModifier);
     if (!adds) {
+        const bool isUnwell = m_live->troubleOf(path).has_value();
         m_selection->select(path);
+        if (isUnwell) {
+            Q_EMIT healthWanted();
+        }
     } else if (!path.isEmpty()) {
         m_selection->toggle(path);
     }
@@ -245,6 +251,11 @@ void CanvasViewModel::move(const QHash<QString, QPointF> &places)
     m_session->place(name, wanted);
 }
 
+void CanvasViewModel::addSmallCluster()
+{
+    m_session->attempt(castello::addSmallCluster(m_session->castle()));
+}
+
 void CanvasViewModel::stepGroup(const QString &key, int step)
 {
     const CanvasItem *item = m_items.find(key);
@@ -264,14 +275,27 @@ void CanvasViewModel::zoomOut()
     m_viewport.zoomTo(m_viewport.zoom() / kZoomStep);
 }
 
-double CanvasViewModel::legendRoom() const
+void CanvasViewModel::showFirstView()
 {
-    return legend().isEmpty() ? 0 : kLegendRoom;
+    if (m_viewport.size().isEmpty()) {
+        return;
+    }
+    const double rowWidth = std::clamp(m_viewport.size().width() - kGrid, kBusWidth, 1200.0);
+    const bool wrapsOtherwise
+        = std::floor(std::exchange(m_rowWidth, rowWidth) / kGrid) != std::floor(rowWidth / kGrid);
+    if (wrapsOtherwise || m_isOutdated) {
+        build();
+    }
+    // The control planes' host, else the first thing there is.
+    const auto &items = m_items.items();
+    const auto leader = std::ranges::find(items, QStringLiteral("controlplane"), &CanvasItem::icon);
+    const CanvasItem *host = leader == items.end() ? nullptr : m_items.find(leader->container);
+    m_viewport.showFirst(bounds(), host ? host->area : items.value(0).area, kLegendRoom);
 }
 
 void CanvasViewModel::zoomToFit()
 {
-    m_viewport.fit(bounds(), legendRoom());
+    m_viewport.fit(bounds(), legend().isEmpty() ? 0 : kLegendRoom);
 }
 
 void CanvasViewModel::resetZoom()
@@ -332,29 +356,34 @@ void CanvasViewModel::catchUp()
     }
 }
 
+// The view moves only for another castle, and for the first thing of an empty one that nobody
+// placed.
 void CanvasViewModel::update()
 {
+    m_isOutdated = true;
+    if (m_isNew || (isEmpty() && m_session->layout().positions.isEmpty())) {
+        showFirstView();
+    }
+    if (m_isOutdated) {
+        build();
+    }
+}
+
+void CanvasViewModel::build()
+{
     m_update.stop();
-    m_isOutdated = false;
+    m_isOutdated = m_isNew = false;
     m_drag.cancel();
     const Scene scene = buildScene({m_session->castle(),
         m_session->layout(),
         *m_live,
-        m_session->diagnostics() + m_live->findings()});
-    const bool hadLegend = !legend().isEmpty();
-    // Another machine does not make the picture move: its “+” must stay below the pointer.
-    const bool hasMore = std::ranges::count_if(scene.items, &CanvasItem::isFree)
-        > std::ranges::count_if(m_items.items(), &CanvasItem::isFree);
+        m_session->diagnostics() + m_live->findings(),
+        m_rowWidth});
     m_edges = scene.edges;
     m_items.setItems(scene.items);
     Q_EMIT sceneChanged();
     Q_EMIT statesChanged();
     Q_EMIT linesChanged();
-    const bool hasOtherRoom
-        = hadLegend == legend().isEmpty() || (hasMore && !m_viewport.holds(bounds(), legendRoom()));
-    if (std::exchange(m_fitsNext, false) || (m_viewport.isFitted() && hasOtherRoom)) {
-        zoomToFit();
-    }
 }
 
 QString CanvasViewModel::providerTitle()

@@ -35,6 +35,7 @@ class CanvasViewModel : public QObject
     Q_PROPERTY(bool isReadable READ isReadable NOTIFY sceneChanged)
     Q_PROPERTY(QString providerTitle READ providerTitle CONSTANT)
     Q_PROPERTY(QList<castello::LegendEntry> legend READ legend NOTIFY statesChanged)
+    Q_PROPERTY(int attentionCount READ attentionCount NOTIFY statesChanged)
     Q_PROPERTY(bool hasVerticalGuide READ hasVerticalGuide NOTIFY dragged)
     Q_PROPERTY(bool hasHorizontalGuide READ hasHorizontalGuide NOTIFY dragged)
     Q_PROPERTY(double verticalGuide READ verticalGuide NOTIFY dragged)
@@ -72,6 +73,8 @@ public:
     [[nodiscard]] static QString providerTitle();
     [[nodiscard]] QList<LegendEntry> legend() const { return legendOf(m_items.items()); }
 
+    [[nodiscard]] double rowWidth() const { return m_rowWidth; }
+    [[nodiscard]] int attentionCount() const { return m_live->attentionCount(); }
     [[nodiscard]] bool isDragging() const { return m_drag.isActive(); }
     [[nodiscard]] bool hasVerticalGuide() const { return m_drag.verticalGuide().has_value(); }
     [[nodiscard]] bool hasHorizontalGuide() const { return m_drag.horizontalGuide().has_value(); }
@@ -102,6 +105,7 @@ public Q_SLOTS:
     /// nothing.
     bool cancelGesture();
 
+    void addSmallCluster();
     /// Counts a group up or down.
     void stepGroup(const QString &key, int step);
 
@@ -137,9 +141,14 @@ Q_SIGNALS:
     void providerWanted();
     /// The canvas of a text that cannot be read was asked where it is wrong.
     void problemsWanted();
+    /// Something that is not well was clicked, or their count.
+    void healthWanted();
 
 private:
-    [[nodiscard]] double legendRoom() const; ///< pixels above what is fitted
+    /// Wraps the rows of services to the width of the view, and shows the castle as it is first
+    /// seen.
+    void showFirstView();
+    void build();
     void scheduleUpdate();
     void takeState(const QString &machine, ItemState state);
     void move(const QHash<QString, QPointF> &places);
@@ -157,7 +166,9 @@ private:
     QList<CanvasEdge> m_edges;
     QTimer m_update;
     bool m_isOutdated = false; ///< the scene, not only the states of machines
-    bool m_fitsNext = true; ///< another castle: the next scene is brought into view as a whole
+    bool m_isNew = true; ///< another castle: its next scene gets the first view
+    bool m_isUntouched = true; ///< until then the first view follows the size of the window
+    double m_rowWidth = 1200;
 };
 
 } // namespace castello

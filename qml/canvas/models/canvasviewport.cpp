@@ -78,13 +78,6 @@ QRectF CanvasViewport::room(double above) const
     return {kMargin, top, m_size.width() - 2 * kMargin, m_size.height() - top - kZoomBarRoom};
 }
 
-bool CanvasViewport::holds(const QRectF &scene, double above) const
-{
-    const QRectF area(toView(scene.topLeft()), scene.size() * m_zoom);
-    constexpr double kRounding = 1; // fitting puts things on whole pixels
-    return room(above).adjusted(-kRounding, -kRounding, kRounding, kRounding).contains(area);
-}
-
 void CanvasViewport::fit(const QRectF &scene, double above)
 {
     if (m_size.isEmpty()) {
@@ -96,7 +89,37 @@ void CanvasViewport::fit(const QRectF &scene, double above)
     const double allowed = std::clamp(zoom, kSmallestZoom, 1.0);
     // Whole pixels, so that lines are crisp.
     set((room.center() - area.center() * allowed).toPoint(), allowed);
-    m_isFitted = true;
+}
+
+void CanvasViewport::showFirst(const QRectF &scene, const QRectF &focus, double above)
+{
+    const QRectF room = this->room(above);
+    constexpr double kTooMuch = 3; // views, to scroll through
+    const bool isVast = scene.width() * scene.height() > kTooMuch * m_size.width() * m_size.height()
+        && std::min(room.width() / scene.width(), room.height() / scene.height()) <= kFarZoom;
+    if (isVast) {
+        fit(scene, above);
+    } else {
+        const QRectF middle = scene.width() <= m_size.width() ? scene : focus;
+        set(QPointF(m_size.width() / 2 - middle.center().x(), room.top() - scene.top()).toPoint(),
+            1);
+    }
+    m_isAtFirstView = true;
+}
+
+void CanvasViewport::turnWheel(
+    const QPointF &view, const QPointF &angle, const QPointF &pixels, int modifiers)
+{
+    constexpr double kZoomPerAngle = 1.0015;
+    const bool hasControl = (modifiers & Qt::ControlModifier) != 0;
+    const QPointF distance = pixels.isNull() ? angle / 2 : pixels;
+    if ((modifiers & Qt::ShiftModifier) != 0 && distance.x() == 0) {
+        panBy(distance.transposed());
+    } else if (hasControl != (m_wheelZooms && pixels.isNull() && angle.y() != 0)) {
+        zoomAbout(view, std::pow(kZoomPerAngle, angle.y()));
+    } else {
+        panBy(distance);
+    }
 }
 
 void CanvasViewport::reveal(const QRectF &scene)
@@ -116,7 +139,7 @@ void CanvasViewport::set(const QPointF &pan, double zoom)
 {
     if (pan != m_pan || zoom != m_zoom) {
         m_pan = pan;
-        m_isFitted = false;
+        m_isAtFirstView = false;
         if (zoom != m_zoom) {
             m_zoom = zoom;
             Q_EMIT zoomChanged();

@@ -29,6 +29,7 @@ class CanvasViewport : public QObject
 public:
     static constexpr double kSmallestZoom = 0.1;
     static constexpr double kLargestZoom = 10;
+    static constexpr double kFarZoom = 0.45;
     using QObject::QObject;
 
     [[nodiscard]] QSizeF size() const { return m_size; }
@@ -39,11 +40,12 @@ public:
     /// In scene units.
     [[nodiscard]] QRectF visibleArea() const;
     /// Whether texts can be read at all: when not, they are not drawn.
-    [[nodiscard]] bool isDetailed() const { return m_zoom > 0.45; }
-    /// Whether nothing was panned or zoomed since all was brought into view.
-    [[nodiscard]] bool isFitted() const { return m_isFitted; }
-    /// Whether it lies where fit() would put it: in view, and below nothing that floats there.
-    [[nodiscard]] bool holds(const QRectF &scene, double above = 0) const;
+    [[nodiscard]] bool isDetailed() const { return m_zoom > kFarZoom; }
+    /// Whether nothing was panned or zoomed since showFirst().
+    [[nodiscard]] bool isAtFirstView() const { return m_isAtFirstView; }
+    [[nodiscard]] bool wheelZooms() const { return m_wheelZooms; }
+    void setWheelZooms(bool zooms) { m_wheelZooms = zooms; }
+
     /// By how much painted things are painted larger, to be crisp: 1, 2, 4 or 8.
     [[nodiscard]] int inkScale() const;
     /// How wide a line is drawn to be one pixel wide, in scene units; thinner ones come and go.
@@ -59,6 +61,11 @@ public Q_SLOTS:
     void zoomTo(double zoom); ///< about the middle
     /// As large as it goes, but not above 100 %, in the middle of what is below `above` pixels.
     void fit(const QRectF &scene, double above = 0);
+    /// Its top at 100 %, so that every text can be read, and its middle or, where it is too wide,
+    /// `focus`. What fits only from afar, where names keep their size, is fitted.
+    void showFirst(const QRectF &scene, const QRectF &focus, double above);
+    /// A notch is 120 of `angle`; `pixels` are those of a touchpad, which always pans without Ctrl.
+    void turnWheel(const QPointF &view, const QPointF &angle, const QPointF &pixels, int modifiers);
     /// Pans as little as brings all of it into view.
     void reveal(const QRectF &scene);
     void centerOn(const QPointF &scene);
@@ -75,7 +82,8 @@ private:
     QSizeF m_size;
     QPointF m_pan;
     double m_zoom = 1;
-    bool m_isFitted = true;
+    bool m_isAtFirstView = true;
+    bool m_wheelZooms = false;
 };
 
 } // namespace castello

@@ -29,6 +29,12 @@ StateLook lookOf(ItemState state)
         return {Mark::Triangle, Tone::Warning};
     case ItemState::Failed:
         return {Mark::Square, Tone::Error};
+    case ItemState::Degraded:
+        return {Mark::Diamond, Tone::Warning};
+    case ItemState::Suspended:
+        return {Mark::Pause, Tone::Warning};
+    case ItemState::Unknown:
+        return {Mark::Question, Tone::Warning};
     case ItemState::Stopped:
         return {Mark::Ring, Tone::Neutral};
     case ItemState::Gone:

@@ -29,9 +29,12 @@ enum class Mark {
     HalfDisc,
     Disc,
     Triangle,
-    Square,
     Ring,
     Cross,
+    Square, ///< this and the following are those of trouble
+    Diamond,
+    Pause,
+    Question,
 };
 Q_ENUM_NS(Mark)
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/painting/farview.h"
 
+#include "qml/canvas/painting/marks.h"
 #include "qml/canvas/scene/scenemetrics.h"
 #include "qml/theme/theme.h"
 
@@ -98,17 +99,34 @@ void FarView::paintScene(QPainter *painter, CanvasViewModel *canvas, const QRect
     constexpr double kFaint = 0.6; // unless selected
     const CanvasItemsModel *model = canvas->items();
     Names names(painter, canvas->viewport()->zoom());
+    QList<const CanvasItem *> troubled;
     for (const CanvasItem &item : model->items()) {
         if (!item.area.intersects(visible)) {
             continue;
         }
         if (item.shape == CanvasLook::Shape::Machine) {
             QColor color = colorOf(lookOf(item.state).tone);
-            color.setAlphaF(model->isSelected(item) ? 1 : kFaint);
+            color.setAlphaF(model->isSelected(item) || isTrouble(item.state) ? 1 : kFaint);
             painter->fillRect(item.area, color);
         } else {
             names.paint(item);
         }
+        if (isTrouble(item.state)) {
+            troubled.append(&item);
+        }
+    }
+    for (const CanvasItem *item :
+        std::as_const(troubled)) { // above their neighbours, and as large at every zoom
+        const double radius = 8 / canvas->viewport()->zoom();
+        const QPointF corner(std::min(item->area.right(), visible.right() - radius),
+            std::max(item->area.top(), visible.top() + radius));
+        const QPointF half = QPointF(radius, radius) * 0.75;
+        const StateLook look = lookOf(item->state);
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(Theme::instance()->surface());
+        painter->drawEllipse(corner, radius, radius);
+        paintMark(painter, look.mark, colorOf(look.tone), {corner - half, corner + half});
     }
 }
 

@@ -30,6 +30,30 @@ void Ink::setColor(const QColor &color)
     }
 }
 
+void Ink::setMagnification(double factor)
+{
+    if (factor != m_magnification) {
+        m_magnification = factor;
+        sizePicture();
+        Q_EMIT magnificationChanged();
+    }
+}
+
+void Ink::geometryChange(const QRectF &now, const QRectF &before)
+{
+    QQuickPaintedItem::geometryChange(now, before);
+    sizePicture();
+}
+
+void Ink::sizePicture()
+{
+    if (const QSize wanted = m_magnification == 1 ? QSize() : (size() * m_magnification).toSize();
+        wanted != textureSize()) {
+        setTextureSize(wanted);
+        update();
+    }
+}
+
 void Ink::itemChange(ItemChange change, const ItemChangeData &data)
 {
     if (change == ItemVisibleHasChanged) {

@@ -8,7 +8,8 @@
 #include <QColor>
 #include <QQuickPaintedItem>
 
-/// What QML's rectangles cannot draw. `contentsScale` follows the zoom, so that all of it is crisp.
+/// What QML's rectangles cannot draw. `magnification` follows the zoom, so that all of it is crisp;
+/// `contentsScale` would do that with OpenGL only.
 
 namespace castello {
 
@@ -19,19 +20,28 @@ class Ink : public QQuickPaintedItem
     Q_OBJECT
     QML_ANONYMOUS
     Q_PROPERTY(QColor color READ color WRITE setColor NOTIFY colorChanged)
+    Q_PROPERTY(
+        double magnification READ magnification WRITE setMagnification NOTIFY magnificationChanged)
 public:
     explicit Ink(QQuickItem *parent = nullptr);
     [[nodiscard]] QColor color() const { return m_color; }
     void setColor(const QColor &color);
+    [[nodiscard]] double magnification() const { return m_magnification; }
+    void setMagnification(double factor);
 
 Q_SIGNALS:
     void colorChanged();
+    void magnificationChanged();
 
 protected:
     void itemChange(ItemChange change, const ItemChangeData &data) override;
+    void geometryChange(const QRectF &now, const QRectF &before) override;
 
 private:
+    void sizePicture();
+
     QColor m_color;
+    double m_magnification = 1;
 };
 
 /// The sign of a state (lookOf). The spinner turns while it can be seen: in steps, so that no frame

@@ -116,6 +116,16 @@ void paintMark(QPainter *painter, CanvasLook::Mark mark, const QColor &color, co
     case Mark::Square:
         painter->fillRect(QRectF(2.5, 2.5, 11, 11), color);
         break;
+    case Mark::Diamond:
+        fill(painter, polygon({{8, 0.5}, {15.5, 8}, {8, 15.5}, {0.5, 8}}));
+        break;
+    case Mark::Pause:
+        stroke(painter, lines({{5, 3.5, 5, 12.5}, {11, 3.5, 11, 12.5}}), 3.4);
+        break;
+    case Mark::Question:
+        stroke(painter, arc(8, 5.5, 3.5, 180, -270), 2.4);
+        fill(painter, circle(8, 13.5, 1.7));
+        break;
     case Mark::Ring:
         stroke(painter, circle(8, 8, 5), 2);
         break;

@@ -11,7 +11,6 @@ namespace castello {
 namespace {
 
 constexpr double kScreenShape = 1.8; // width to height
-constexpr double kNarrowestRow = 1200;
 
 /// Moves the boxes from `first` on down to the line on which the tallest of them stands.
 double alignRow(QList<QPointF> &places, const QList<QSizeF> &sizes, qsizetype first, double top)
@@ -28,13 +27,13 @@ double alignRow(QList<QPointF> &places, const QList<QSizeF> &sizes, qsizetype fi
 
 } // namespace
 
-QList<QPointF> flowInRows(const QList<QSizeF> &sizes)
+QList<QPointF> flowInRows(const QList<QSizeF> &sizes, double narrowest)
 {
     double area = 0;
     for (const QSizeF &size : sizes) {
         area += (size.width() + kItemGap) * (size.height() + kItemGap);
     }
-    const double rowWidth = std::max(kNarrowestRow, std::sqrt(area * kScreenShape));
+    const double rowWidth = std::max(narrowest, std::sqrt(area * kScreenShape));
     QList<QPointF> places;
     double x = 0;
     double top = 0;

@@ -12,7 +12,7 @@ namespace castello {
 
 /// Rows of boxes, left to right in their order, about as wide as a screen; the boxes of a row stand
 /// on one line, because networks hang below. Every coordinate lies on the grid.
-[[nodiscard]] QList<QPointF> flowInRows(const QList<QSizeF> &sizes);
+[[nodiscard]] QList<QPointF> flowInRows(const QList<QSizeF> &sizes, double narrowest = 1200);
 
 /// The wanted place, or the next free one below it, when something is there.
 [[nodiscard]] QRectF withoutOverlap(QRectF wanted, const QList<QRectF> &taken);

@@ -3,6 +3,7 @@
 #include "qml/canvas/scene/hostcapacity.h"
 
 #include "model/base/text.h"
+#include "model/edit/itempath.h"
 
 #include <algorithm>
 
@@ -68,7 +69,9 @@ HostShares sharesOf(const SceneInput &input, const HostDrawing &drawing)
         }
     }
     const auto &world = input.live.world();
-    if (world && drawing.host && world->world.hosts.contains(*drawing.host)) {
+    // Of a host that is away no VM is seen, and all would count twice.
+    if (world && drawing.host && world->world.hosts.contains(*drawing.host)
+        && input.live.troubleOf(hostPath(*drawing.host)) != ItemState::Failed) {
         const HostCapacity &capacity = world->world.hosts.value(*drawing.host);
         shares.cores.total = capacity.cores;
         shares.cores.used = capacity.usedCores;
@@ -95,8 +98,8 @@ Capacity capacity(const QString &label, const Shares &shares, ToText toText)
     result.isKnown = shares.total > 0;
     if (!result.isKnown) {
         result.text = toText(shares.ours + shares.planned);
-        result.explanation = Text::tr("%1: this castle asks for %2. What the host has is not known "
-                                      "yet; Plan or Refresh looks at it.")
+        result.explanation = Text::tr("%1: this castle requests %2. The host's capacity is not "
+                                      "known yet; Plan or Refresh reads it.")
                                  .arg(label, result.text);
         return result;
     }

@@ -39,6 +39,7 @@ CanvasItem hostItem(const SceneInput &input, const HostDrawing &drawing, const Q
         const bool isOnline = world->world.hosts.value(*drawing.host).isOnline;
         item.state = isOnline ? ItemState::Running : ItemState::Stopped;
     }
+    item.state = input.live.troubleOf(item.path).value_or(item.state);
     item.capacity = capacityOf(input, drawing);
     return item;
 }
@@ -84,9 +85,11 @@ CanvasItem groupHeader(const HostDrawing &host, const GroupDrawing &drawing)
         return item;
     }
     item.count = drawing.group->count;
-    if (drawing.group->hosts.size() > 1) {
-        item.lines = {
-            Text::tr("%Ln here", "machines of a group on this host", int(drawing.machines.size()))};
+    const auto isMoved = [](const auto &machine) { return machine.host.has_value(); };
+    if (drawing.group->hosts.size() > 1 || std::ranges::any_of(drawing.group->overrides, isMoved)) {
+        item.lines = {Text::tr("%1 of %2", "machines of a group: on this host, and in all")
+                .arg(drawing.machines.size())
+                .arg(*item.count)};
     }
     return item;
 }

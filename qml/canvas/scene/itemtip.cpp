@@ -25,6 +25,9 @@ QString secondLine(const CanvasItem &item)
     case ItemState::Leaving:
     case ItemState::Working:
     case ItemState::Failed:
+    case ItemState::Degraded:
+    case ItemState::Suspended:
+    case ItemState::Unknown:
     case ItemState::Gone:
         return toText(item.state);
     default:

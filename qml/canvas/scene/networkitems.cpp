@@ -71,8 +71,9 @@ QString endpointNetwork(const Castle &castle)
     return castle.networks.isEmpty() ? QString() : castle.networks.firstKey();
 }
 
-void addEndpoint(const Castle &castle, Scene &scene)
+void addEndpoint(const SceneInput &input, Scene &scene)
 {
+    const Castle &castle = input.castle;
     const QString text = endpointText(castle.cluster.endpoint);
     const CanvasItem *bus = scene.find(networkPath(endpointNetwork(castle)));
     if (text.isEmpty() || bus == nullptr) {
@@ -85,6 +86,7 @@ void addEndpoint(const Castle &castle, Scene &scene)
     item.icon = u"endpoint"_s;
     item.kindName = Text::tr("Endpoint");
     item.title = text;
+    item.state = input.live.troubleOf(item.path).value_or(ItemState::Drawn);
     item.container = bus->key;
     const double inset = (kBusHeight - kEndpointSize.height()) / 2;
     item.area
@@ -154,7 +156,7 @@ void addNetworks(const SceneInput &input, const QList<HostDrawing> &hosts, Scene
         }
         ++place;
     }
-    addEndpoint(input.castle, scene);
+    addEndpoint(input, scene);
 }
 
 } // namespace castello

@@ -15,6 +15,7 @@ struct SceneInput
     const CanvasLayout &layout; ///< wins over the automatic layout
     const LiveState &live;
     const QList<Diagnostic> &diagnostics;
+    double rowWidth = 1200; ///< where rows of services wrap
 };
 
 } // namespace castello

@@ -161,26 +161,51 @@ Chain infrastructureChain(const Castle &castle)
         {}};
 }
 
+/// A line that went behind a card of an upper row would seem to be that card's.
+bool hasCardBetween(const Scene &scene, const QRectF &below, const QRectF &above)
+{
+    const QRectF line(below.center().x(), above.bottom(), 1, below.top() - above.bottom());
+    return line.isValid() && std::ranges::any_of(scene.items, [&line](const CanvasItem &it) {
+        return it.area.size() == kServiceSize && it.area.intersects(line);
+    });
+}
+
 void connectChain(const Chain &chain, Scene &scene)
 {
     const double middle = kServiceSize.width() / 2;
     QString before = chain.network.isEmpty() ? QString() : networkPath(chain.network);
     for (const CanvasItem &item : chain.items) {
-        if (!before.isEmpty() && scene.find(before) != nullptr) {
+        const CanvasItem *to = before.isEmpty() ? nullptr : scene.find(before);
+        if (to != nullptr && !hasCardBetween(scene, scene.find(item.key)->area, to->area)) {
             scene.edges.append({item.key, before, middle});
         }
         before = item.key;
     }
 }
 
-double widthOf(const QList<Chain> &chains)
+/// Cards side by side, each with its distance from the row's left end.
+using ServiceRow = QList<std::pair<double, CanvasItem>>;
+
+/// A chain goes into the next row as a whole, unless it is longer than any.
+QList<ServiceRow> wrapChains(const QList<Chain> &chains, double rowWidth)
 {
-    double width = -kItemGap;
+    const double step = kServiceSize.width() + kLinkGap;
+    QList<ServiceRow> rows;
+    double x = 0;
     for (const Chain &chain : chains) {
-        const double count = double(chain.items.size());
-        width += count * kServiceSize.width() + (count - 1) * kLinkGap + kItemGap;
+        double needed = double(chain.items.size()) * step - kLinkGap;
+        for (const CanvasItem &item : chain.items) {
+            if (rows.isEmpty() || x + std::exchange(needed, kServiceSize.width()) > rowWidth) {
+                rows.emplace_back();
+                needed = kServiceSize.width();
+                x = 0;
+            }
+            rows.last().append({x, item});
+            x += step;
+        }
+        x += kItemGap - kLinkGap;
     }
-    return width;
+    return rows;
 }
 
 /// A card that stands by itself, and the key of what leads to it.
@@ -244,7 +269,8 @@ QList<Workload> workloadsOf(const Castle &castle, const Scene &scene)
 void addWorkloads(const SceneInput &input, Scene &scene, double top)
 {
     const QList<Workload> workloads = workloadsOf(input.castle, scene);
-    const QList<QPointF> places = flowInRows(QList<QSizeF>(workloads.size(), kServiceSize));
+    const QList<QPointF> places
+        = flowInRows(QList<QSizeF>(workloads.size(), kServiceSize), input.rowWidth);
     const double width = places.isEmpty()
         ? 0
         : std::ranges::max(places, {}, &QPointF::x).x() + kServiceSize.width();
@@ -277,23 +303,23 @@ void addServices(const SceneInput &input, Scene &scene)
         infrastructureChain(input.castle)};
     chains.removeIf([](const Chain &chain) { return chain.items.isEmpty(); });
     const QRectF above = scene.bounds();
-    const double top = above.isNull() ? 0 : roundedUpToGrid(above.bottom() + kItemGap);
-    double x = snappedToGrid(above.center().x() - widthOf(chains) / 2);
+    double top = above.isNull() ? 0 : roundedUpToGrid(above.bottom() + kItemGap);
     QList<QRectF> taken = takenAreas(input, scene);
-    for (Chain &chain : chains) {
-        for (CanvasItem &item : chain.items) {
+    for (const ServiceRow &row : wrapChains(chains, input.rowWidth)) {
+        const double left
+            = snappedToGrid(above.center().x() - (row.last().first + kServiceSize.width()) / 2);
+        for (auto [x, item] : row) {
             item.state = input.live.stateOfService(item.path);
-            item.area = placeOf(input, item.key, {{x, top}, kServiceSize}, taken);
+            item.area = placeOf(input, item.key, {{left + x, top}, kServiceSize}, taken);
             taken.append(item.area);
-            x += kServiceSize.width() + kLinkGap;
+            scene.items.append(item);
         }
-        x += kItemGap - kLinkGap;
-        scene.items.append(chain.items);
+        top += roundedUpToGrid(kServiceSize.height()) + kLinkGap;
+    }
+    for (const Chain &chain : std::as_const(chains)) {
         connectChain(chain, scene);
     }
-    addWorkloads(input,
-        scene,
-        chains.isEmpty() ? top : top + roundedUpToGrid(kServiceSize.height()) + kItemGap);
+    addWorkloads(input, scene, top);
 }
 
 } // namespace castello

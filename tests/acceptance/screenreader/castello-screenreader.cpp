@@ -162,9 +162,9 @@ void ScreenReader::everyPanelSaysWhatItIs_data()
 {
     QTest::addColumn<QString>("panel");
     QTest::addColumn<QString>("sign"); // that it is in front
+    QTest::newRow("run") << u"Run"_s << u"Nothing has run yet"_s;
     QTest::newRow("problems") << u"Problems"_s
                               << u"No problems: this castle can be planned and deployed."_s;
-    QTest::newRow("run") << u"Run"_s << u"Nothing has run yet"_s;
     QTest::newRow("history") << u"History"_s << u"No run yet"_s;
     QTest::newRow("plan") << u"Plan"_s << u"Not planned yet"_s;
     QTest::newRow("text") << u"Text"_s << u"Text of the castle"_s;
@@ -183,6 +183,7 @@ void ScreenReader::everyPanelSaysWhatItIs()
 
 void ScreenReader::everyItemOfTheCastleIsOnTheCanvas()
 {
+    press(u"Bring all into view"_s, u"push button"_s); // the outline has those out of view too
     const QStringList expected = itemsOf(m_castle);
     QVERIFY(expected.size() > 10);
     for (const QString &name : expected) {
@@ -194,7 +195,7 @@ void ScreenReader::everyItemOfTheCastleIsOnTheCanvas()
     for (const Machine &machine : machinesOf(m_castle)) {
         const BusObject item = seen(spokenName(machine), u"list item"_s);
         for (const QString &part :
-            {u"on host "_s + machine.host.host, machine.address().toString(), u"drawn"_s}) {
+            {u"on host "_s + machine.host.host, machine.address().toString(), u"not deployed"_s}) {
             QVERIFY2(item.description.contains(part), qPrintable(item.name + item.description));
         }
     }
@@ -314,18 +315,20 @@ void ScreenReader::deploysAndHearsHowItEnds()
     (void)seen(u"Deploying %1…"_s.arg(m_castle.name), {});
     check();
     const auto count = machinesOf(m_castle).size();
-    const QString end = u"%1 is deployed: %2 machines are as the castle says.*"_s;
+    const QString end = u"%1 is deployed: %2 machines are ready.*"_s;
     const auto told = m_bus.find(end.arg(m_castle.name).arg(count), {}, std::chrono::minutes(3));
     QVERIFY(told);
     check();
     QVERIFY(seen(u"Worker worker-1"_s, u"list item"_s).description.contains("running"_L1));
     QVERIFY(m_bus.find(u"Healthy"_s, u"push button"_s, std::chrono::minutes(2)));
     press(u"Healthy"_s, u"push button"_s);
-    (void)seen(u"worker-1, Machine, Healthy, *"_s, u"table cell"_s);
+    (void)seen(u"worker-1, Machine, Healthy, *"_s, u"cell"_s);
     check();
-    for (const QString &panel : {u"Logs"_s, u"Usage"_s}) {
+    for (const auto &[panel, sign] : {std::pair(u"Logs"_s, u"Pause"_s),
+             {u"Usage"_s, u"Usage over time*"_s},
+             {u"Drills"_s, u"Start the drill"_s}}) {
         press(panel, u"page tab"_s);
-        (void)seen(panel == u"Logs" ? u"Pause"_s : u"Usage over time*"_s, {});
+        (void)seen(sign, {});
         check();
     }
 }

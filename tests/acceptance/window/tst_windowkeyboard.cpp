@@ -3,6 +3,7 @@
 // From an empty castle to a deployed one and back, with the keyboard alone: nothing is clicked,
 // nothing is called but to look.
 #include "tests/acceptance/window/windowdriver.h"
+#include "tests/support/unplugging.h"
 
 #include <QProcess>
 #include <QQuickItem>
@@ -91,6 +92,7 @@ void TestWindowKeyboard::placesAndMovesOnTheCanvas()
 
 void TestWindowKeyboard::connectsMachinesToTheNetwork()
 {
+    QVERIFY(workspace().session.change(test::unplugging(workspace().session.castle())));
     for (const QString &group : {u"controlplane"_s, u"worker"_s}) {
         m_driver->key(Qt::Key_Escape);
         m_driver->tabToItem(u"groups.%1.machines.%1-1"_s.arg(group));
@@ -205,10 +207,7 @@ void TestWindowKeyboard::theCommandLineAgrees()
 void TestWindowKeyboard::destroysIt()
 {
     m_driver->key(Qt::Key_F9, Qt::ShiftModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentName"_s), kLong);
-    QVERIFY(!m_driver->see(u"consentGo"_s)->isEnabled());
-    QTRY_VERIFY(m_driver->see(u"consentName"_s)->hasFocus()); // the first thing to do there
-    m_driver->type(workspace().session.castle().name);
+    QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentLosses"_s), kLong);
     m_driver->tabTo(u"consentGo"_s);
     m_driver->key(Qt::Key_Space);
     QTRY_VERIFY_WITH_TIMEOUT(m_driver->hasEnded(RunReport::Kind::Destroyed), kLong);

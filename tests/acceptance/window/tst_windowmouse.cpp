@@ -3,6 +3,7 @@
 // From an empty castle to a deployed one and back, with the mouse alone: only the castle's name,
 // which destroying asks for, is typed.
 #include "tests/acceptance/window/windowdriver.h"
+#include "tests/support/unplugging.h"
 
 #include <QProcess>
 #include <QQuickItem>
@@ -69,6 +70,8 @@ void TestWindowMouse::drawsItFromThePalette()
 
 void TestWindowMouse::connectsMachinesToTheNetwork()
 {
+    DocumentSession &session = m_driver->window().workspace()->session;
+    QVERIFY(session.change(test::unplugging(session.castle())));
     m_driver->window().actionRegistry()->action(u"view.fit"_s)->trigger();
     for (const QString &group : {u"controlplane"_s, u"worker"_s}) {
         const QString machine = u"groups.%1.machines.%1-1"_s.arg(group);
@@ -95,6 +98,7 @@ void TestWindowMouse::mendsWhatIsMissing()
 
 void TestWindowMouse::previewsTheConfigOfAMachine()
 {
+    m_driver->window().actionRegistry()->action(u"view.fit"_s)->trigger();
     m_driver->clickOnCanvas(u"canvasItem.groups.worker.machines.worker-1"_s);
     QTRY_COMPARE(
         m_driver->window().workspace()->selection.current(), u"groups.worker.machines.worker-1"_s);
@@ -115,6 +119,7 @@ void TestWindowMouse::deploysToTheLab()
 
 void TestWindowMouse::addsAWorker()
 {
+    m_driver->window().actionRegistry()->action(u"view.fit"_s)->trigger();
     m_driver->clickOnCanvas(u"more.worker"_s);
     QTRY_COMPARE(count(*m_driver, u"worker"), 4);
     m_driver->click(u"planButton"_s);
@@ -146,10 +151,7 @@ void TestWindowMouse::theCommandLineAgrees()
 void TestWindowMouse::destroysIt()
 {
     m_driver->click(u"destroyButton"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentName"_s), kLong);
-    QVERIFY(!m_driver->see(u"consentGo"_s)->isEnabled());
-    QTest::keyClicks(
-        m_driver->see(u"consentName"_s), m_driver->window().workspace()->session.castle().name);
+    QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentLosses"_s), kLong);
     m_driver->click(u"consentGo"_s);
     QTRY_VERIFY_WITH_TIMEOUT(m_driver->hasEnded(RunReport::Kind::Destroyed), kLong);
     QTRY_COMPARE_WITH_TIMEOUT(m_driver->machinesIn(ItemState::Running), 0, kLong);

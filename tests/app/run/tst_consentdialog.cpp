@@ -33,6 +33,7 @@ class TestConsentDialog : public QObject
 private Q_SLOTS:
     void deployIsAYesAway();
     void destroyWantsTheName();
+    void inTheLabNothingIsTyped();
     void everyLossCanBeRead();
     void manyLossesLeaveTheButtonsInSight();
     void replacingWantsTheNameToo();
@@ -43,8 +44,7 @@ private Q_SLOTS:
 
 void TestConsentDialog::deployIsAYesAway()
 {
-    ConsentDialog dialog(
-        planWith(Plan::Purpose::Deploy, Action::Create), Place::Lab, 20, u"the lab"_s);
+    ConsentDialog dialog(planWith(Plan::Purpose::Deploy, Action::Create), Castle(), Place::Lab, 20);
     QSignalSpy accepted(&dialog, &QDialog::accepted);
     dialog.open();
     QVERIFY(dialog.findChild<QLineEdit *>(u"consentName"_s) == nullptr);
@@ -61,7 +61,7 @@ void TestConsentDialog::deployIsAYesAway()
 void TestConsentDialog::destroyWantsTheName()
 {
     ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Place::Providers, 1, u"home"_s);
+        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Providers, 1);
     dialog.open();
     auto *go = dialog.findChild<QPushButton *>(u"consentGo"_s);
     auto *name = dialog.findChild<QLineEdit *>(u"consentName"_s);
@@ -77,6 +77,17 @@ void TestConsentDialog::destroyWantsTheName()
     QVERIFY(go->isEnabled());
 }
 
+void TestConsentDialog::inTheLabNothingIsTyped()
+{
+    const ConsentDialog dialog(
+        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Lab, 20);
+    QVERIFY(dialog.findChild<QPushButton *>(u"consentGo"_s)->isEnabled());
+    QVERIFY(dialog.findChild<QLabel *>(u"consentPlace"_s)->text().contains(u"Git are simulated"));
+    QVERIFY(dialog.findChild<QLabel *>(u"consentSum"_s)
+            ->text()
+            .contains(u"Data: the disks of 1 machine"));
+}
+
 void TestConsentDialog::everyLossCanBeRead()
 {
     Plan plan = planWith(Plan::Purpose::Destroy, Action::Delete);
@@ -84,7 +95,7 @@ void TestConsentDialog::everyLossCanBeRead()
         = {u"disk of 100GiB"_s, u"data disk of 500GiB"_s, u"cloud-init volume"_s, u"pool member"_s};
     plan.machines.append(plan.machines.first());
     plan.machines.append(plan.machines.first());
-    ConsentDialog dialog(plan, Place::Lab, 20, u"the lab"_s);
+    ConsentDialog dialog(plan, Castle(), Place::Lab, 20);
     dialog.open();
     QVERIFY(QTest::qWaitForWindowExposed(&dialog));
     const auto *losses = dialog.findChild<QListWidget *>(u"consentLosses"_s);
@@ -98,14 +109,14 @@ void TestConsentDialog::manyLossesLeaveTheButtonsInSight()
     Plan plan = planWith(Plan::Purpose::Destroy, Action::Delete);
     plan.machines.first().losses = QList<QString>(12, u"data disk of 500GiB"_s);
     plan.machines = QList<MachineChange>(8, plan.machines.first());
-    ConsentDialog dialog(plan, Place::Lab, 20, u"the lab"_s);
+    ConsentDialog dialog(plan, Castle(), Place::Lab, 20);
     QVERIFY(dialog.sizeHint().height() <= dialog.screen()->availableGeometry().height());
 }
 
 void TestConsentDialog::replacingWantsTheNameToo()
 {
     ConsentDialog dialog(
-        planWith(Plan::Purpose::Deploy, Action::Replace), Place::Providers, 1, u"home"_s);
+        planWith(Plan::Purpose::Deploy, Action::Replace), Castle(), Place::Providers, 1);
     QVERIFY(dialog.findChild<QLineEdit *>(u"consentName"_s) != nullptr);
     QVERIFY(!dialog.findChild<QPushButton *>(u"consentGo"_s)->isEnabled());
 }
@@ -113,7 +124,7 @@ void TestConsentDialog::replacingWantsTheNameToo()
 void TestConsentDialog::worksByKeyboard()
 {
     ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Place::Lab, 20, u"the lab"_s);
+        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Providers, 1);
     QSignalSpy accepted(&dialog, &QDialog::accepted);
     dialog.open();
     QVERIFY(QTest::qWaitForWindowActive(&dialog));
@@ -128,7 +139,7 @@ void TestConsentDialog::worksByKeyboard()
 void TestConsentDialog::cancelIsTheDefault()
 {
     ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Place::Lab, 20, u"the lab"_s);
+        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Providers, 1);
     QSignalSpy accepted(&dialog, &QDialog::accepted);
     QSignalSpy rejected(&dialog, &QDialog::rejected);
     dialog.open();
@@ -141,8 +152,7 @@ void TestConsentDialog::cancelIsTheDefault()
 
 void TestConsentDialog::enterPressesTheButtonThatHasTheKeyboard()
 {
-    ConsentDialog dialog(
-        planWith(Plan::Purpose::Deploy, Action::Create), Place::Lab, 20, u"the lab"_s);
+    ConsentDialog dialog(planWith(Plan::Purpose::Deploy, Action::Create), Castle(), Place::Lab, 20);
     const QSignalSpy accepted(&dialog, &QDialog::accepted);
     dialog.open();
     QVERIFY(QTest::qWaitForWindowActive(&dialog));

@@ -7,11 +7,16 @@ castello_add_test(tst_keyboard LINK castello_window Qt6::QuickWidgets)
 castello_add_test(tst_mainwindow LINK castello_window)
 castello_add_test(tst_notices LINK castello_window)
 castello_add_test(tst_workbench LINK castello_window)
-foreach(name tst_livingwindow tst_runends tst_revealedsecrets tst_snapshotcommand) # with labs of their own
+foreach(name tst_firstminute tst_livingwindow tst_runends tst_revealedsecrets tst_snapshotcommand) # with labs of their own
     castello_add_test(${name} LINK castello_window)
     add_dependencies(${name} castello castello-lab)
     set_tests_properties(${name} PROPERTIES TIMEOUT 600)
 endforeach()
+target_link_libraries(tst_firstminute PRIVATE Qt6::QuickWidgets)
+if(UNIX AND NOT APPLE)
+    find_package(Qt6 REQUIRED COMPONENTS DBus)
+    castello_add_test(tst_desktopnotifier LINK castello_window Qt6::DBus)
+endif()
 castello_add_test(tst_palette LINK castello_theme)
 
 # For the documentation: ./dev screenshots

@@ -5,8 +5,9 @@
 // sample castle as a picture, for the documentation and for looking at (./dev screenshots). With
 // MACHINES above 0 the castle is being rehearsed, and so many of its machines run. The last PANEL
 // may be `provider:STAGE`: then it is a picture of the dialog that connects to the lab instead, see
-// providerpicture.h.
+// providerpicture.h; or `drill:during` or `drill:after`, of a control plane that crashes.
 #include "app/startup.h"
+#include "app/widgets/messagearea.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
 #include "app/window/workbench.h"
@@ -18,6 +19,7 @@
 #include <QApplication>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
+#include <QTest>
 
 #include <algorithm>
 #include <chrono>
@@ -63,6 +65,21 @@ bool rehearseUntil(Workspace *workspace, int machines)
     return running(workspace) >= machines;
 }
 
+void drill(MainWindow &window, bool toItsEnd)
+{
+    Workspace *workspace = window.workspace();
+    const auto waitFor = [](auto condition) { (void)QTest::qWaitFor(condition, 300'000); };
+    waitFor([=] {
+        return workspace->monitor.health()->rowCount() > 0 && !workspace->live.isRunning();
+    });
+    letItSettle();
+    workspace->selection.select(u"groups.controlplane.machines.controlplane-2"_s);
+    window.findChild<MessageArea *>()->dismiss(u"runOutcome"_s);
+    window.actionRegistry()->action(u"drill.crash"_s)->trigger();
+    waitFor([=] { return workspace->live.attentionCount() > 0; });
+    waitFor([&] { return !toItsEnd || window.findChild<QWidget *>(u"drillStart"_s)->isEnabled(); });
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -91,7 +108,8 @@ int main(int argc, char *argv[])
         return dialog && dialog->grab().save(words.at(1)) ? 0 : 1;
     }
     for (const QString &panel : words.sliced(5)) {
-        window.findChild<Workbench *>()->reveal(panel);
+        panel.startsWith("drill:"_L1) ? drill(window, panel.endsWith("after"_L1))
+                                      : window.findChild<Workbench *>()->reveal(panel);
     }
     letItSettle();
     return window.grab().save(words.at(1)) ? 0 : 1;

@@ -189,7 +189,7 @@ void TestKeyboard::tabGoesRoundTheWindow()
 void TestKeyboard::aShortcutLeadsToEveryPanel()
 {
     const QStringList panels = find<Workbench>(u"workbench"_s)->panelIds();
-    const QList<Qt::Key> letters {Qt::Key_H, Qt::Key_E, Qt::Key_G, Qt::Key_M};
+    const QList<Qt::Key> letters {Qt::Key_H, Qt::Key_E, Qt::Key_G, Qt::Key_M, Qt::Key_D};
     QCOMPARE(panels.size(), 9 + letters.size());
     for (int at = 0; at < panels.size(); ++at) {
         at < 9 ? press(Qt::Key_1 + at, Qt::AltModifier)

@@ -161,7 +161,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(command("cluster.uncordon")->isEnabled(), kLong);
         command("cluster.uncordon")->trigger();
         agree("performOperation", u"Uncordon worker-1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(message("operationMessage"), u"Done: Uncordon worker-1"_s, kLong);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            message("operationMessage"), u"tazlab: Done: Uncordon worker-1"_s, kLong);
 
         workspace().selection.select(u"apps.blog"_s);
         QVERIFY(!command("cluster.drain")->isEnabled());
@@ -169,7 +170,8 @@ private Q_SLOTS:
         find<QInputDialog>("replicasQuestion")->setIntValue(2);
         find<QInputDialog>("replicasQuestion")->accept();
         agree("performOperation", u"from 1 to 2"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(message("operationMessage").startsWith(u"Done: Scale"), kLong);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            message("operationMessage").startsWith(u"tazlab: Done: Scale"), kLong);
     }
 
     void forwardsAPortUntilItIsStopped()
@@ -206,11 +208,12 @@ private Q_SLOTS:
     {
         workspace().selection.select(u"groups.worker.machines.worker-1"_s);
         command("cluster.restart")->trigger();
-        agree("performOperation", u"While it is away"_s);
+        agree("performOperation", u"While it is down"_s);
         m_stage->window->close();
         QVERIFY(find<QPushButton>("leaveOperation"));
         find<QMessageBox>("leaveOperationQuestion")->reject();
-        QTRY_COMPARE_WITH_TIMEOUT(message("operationMessage"), u"Done: Restart worker-1"_s, kLong);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            message("operationMessage"), u"tazlab: Done: Restart worker-1"_s, kLong);
     }
 
     void remembersOverARestartOfItsOwn()

@@ -53,6 +53,7 @@ private Q_SLOTS:
     void theWelcomePageLeadsBack();
     void theCommandPaletteFindsAndRuns();
     void theCommandPaletteSaysWhyNot();
+    void theCommandPaletteTakesNothingAwayForAFewLetters();
     void theCommandPaletteSaysThatItFoundNothing();
     void deployIsOffWhileTheCastleIsWrong();
 
@@ -264,6 +265,30 @@ void TestMainWindow::theCommandPaletteFindsAndRuns()
     QTest::keyClicks(input, u"abcast"_s);
     QTest::keyClick(input, Qt::Key_Return);
     QVERIFY(m_stage->window->findChild<QDialog *>(u"aboutDialog"_s));
+}
+
+void TestMainWindow::theCommandPaletteTakesNothingAwayForAFewLetters()
+{
+    m_stage->window->openSample();
+    Workspace &workspace = *m_stage->window->workspace();
+    QVERIFY(workspace.session.attempt(
+        setGroupCount(workspace.session.castle(), u"groups.worker"_s, 4)));
+    m_stage->window->findChild<Workbench *>()->canvas()->viewModel()->update();
+    m_stage->window->actionRegistry()->action(u"view.commandPalette"_s)->trigger();
+    auto *input = m_stage->window->findChild<QLineEdit *>(u"commandSearch"_s);
+    QTest::keyClicks(input, u"worker"_s);
+    QTest::keyClick(input, Qt::Key_Return);
+    QCOMPARE(workspace.selection.current(), u"groups.worker"_s);
+    QCOMPARE(machinesOf(workspace.session.castle()).size(), 7);
+
+    CommandModel model(m_stage->window->actionRegistry());
+    const auto meant = [&model](const QString &typed) {
+        model.search(typed);
+        return model.isFirstMeant() ? model.actionAt(model.index(0))->objectName() : QString();
+    };
+    QVERIFY(meant(u"drills"_s) != u"view.drills");
+    QCOMPARE(meant(u"destroy"_s), u"run.destroy"_s);
+    QVERIFY(meant(u"destr"_s) != u"run.destroy" && meant(u"dstry"_s) != u"run.destroy");
 }
 
 void TestMainWindow::theCommandPaletteSaysWhyNot()

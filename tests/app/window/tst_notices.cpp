@@ -59,7 +59,7 @@ private Q_SLOTS:
     void aRefusedKeySaysWhyUntilTheNextChange();
     void messagesOfACastleLeaveWithIt();
     void aRunThatDidNotEndAtTheProvidersIsResumedThere();
-    void aMessageLeadsToTheCastle();
+    void theSamplesBannerStaysWithTheSample();
     void aMessageMovesAndCoversNothing_data();
     void aMessageMovesAndCoversNothing();
     void showingTheRunLeadsToTheCastle();
@@ -132,7 +132,7 @@ void TestNotices::aRunThatFailedInManyStepsSaysItInOneSentence()
     report.outcome.rootFailures.append({u"step"_s, Error {}});
     report.summary = u"One step said this.\nAnother one said that."_s;
     Q_EMIT m_stage->window->workspace()->run.runEnded(report);
-    QVERIFY(said(u"runOutcome"_s).contains("The deploy of tazlab did not succeed."_L1));
+    QVERIFY(said(u"runOutcome"_s).contains("Deploying tazlab failed."_L1));
     QVERIFY(!said(u"runOutcome"_s).contains("Another one"_L1));
 }
 
@@ -260,14 +260,11 @@ void TestNotices::aMessageMovesAndCoversNothing()
         lowest.y() <= taken.top(), qPrintable(u"%1 below %2"_s.arg(lowest.y()).arg(taken.top())));
 }
 
-void TestNotices::aMessageLeadsToTheCastle()
+void TestNotices::theSamplesBannerStaysWithTheSample()
 {
+    QVERIFY(!said(u"sampleBanner"_s).isEmpty());
     m_stage->window->showWelcome();
-    click(u"rehearseNow"_s);
-    QVERIFY(m_stage->window->findChild<Workbench *>()->isVisible());
-    QVERIFY(m_stage->window->workspace()->run.isBusy());
-    m_stage->window->workspace()->run.cancel();
-    QTRY_VERIFY(!m_stage->window->workspace()->run.isBusy());
+    QVERIFY(said(u"sampleBanner"_s).isEmpty());
 }
 
 void TestNotices::showingTheRunLeadsToTheCastle()
@@ -293,15 +290,14 @@ void TestNotices::tellsWhenACastlesTimeIsOver()
     bornBefore(60min);
     QVERIFY(said(u"lifetime"_s).isEmpty());
     bornBefore(11h + 45min);
-    QVERIFY2(said(u"lifetime"_s).contains("tazlab is to live until"_L1),
-        qPrintable(said(u"lifetime"_s)));
+    QVERIFY2(said(u"lifetime"_s).contains("tazlab expires on"_L1), qPrintable(said(u"lifetime"_s)));
     bornBefore(13h);
-    QVERIFY(said(u"lifetime"_s).contains("Its time is over"_L1));
+    QVERIFY(said(u"lifetime"_s).contains("expired on"_L1));
     click(u"prolongLife"_s);
     QCOMPARE(workspace.session.castle().lifetime->toString(), u"1d"_s);
     QTRY_VERIFY(said(u"lifetime"_s).isEmpty());
     workspace.session.undoStack()->undo();
-    QVERIFY(said(u"lifetime"_s).contains("Its time is over"_L1));
+    QVERIFY(said(u"lifetime"_s).contains("expired on"_L1));
     workspace.live.setWorld({}); // destroyed
     QTRY_VERIFY(said(u"lifetime"_s).isEmpty());
 }

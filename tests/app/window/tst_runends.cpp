@@ -146,10 +146,10 @@ void TestRunEnds::aCancelledRunSaysWhatRemainsAndResumes()
     QTRY_VERIFY_WITH_TIMEOUT(!said(u"runReport"_s).isEmpty(), kLong);
     QTRY_VERIFY(said(u"runReport"_s).contains("You cancelled the deploy of tazlab."_L1));
     QVERIFY2(said(u"runReport"_s).contains("remain"_L1), qPrintable(said(u"runReport"_s)));
-    QTRY_VERIFY2(said(u"runOutcome"_s).contains("Resume goes on from here"_L1),
+    QTRY_VERIFY2(said(u"runOutcome"_s).contains("Resume continues from here"_L1),
         qPrintable(said(u"runOutcome"_s)));
     QVERIFY(!said(u"runOutcome"_s).contains("remain"_L1)); // in one place only
-    QVERIFY(said(u"runReport"_s).contains("Resume goes on"_L1));
+    QVERIFY(said(u"runReport"_s).contains("Resume continues"_L1));
     QCOMPARE(see<QPushButton>(u"resumeNow"_s)->text(), u"Re&sume…"_s);
 
     click(u"resumeNow"_s);
@@ -170,7 +170,7 @@ void TestRunEnds::aFailedRunSaysWhyAndWhatToDo()
     QVERIFY(process > 1);
     QCOMPARE(::kill(process, SIGKILL), 0);
     QTRY_VERIFY_WITH_TIMEOUT(!said(u"runReport"_s).isEmpty(), kLong);
-    QVERIFY2(said(u"runReport"_s).contains("The lab ended while the run was on."_L1),
+    QVERIFY2(said(u"runReport"_s).contains("The lab stopped during the run."_L1),
         qPrintable(said(u"runReport"_s)));
     QVERIFY(said(u"runReport"_s).contains("remain"_L1));
     QTRY_VERIFY2(said(u"runOutcome"_s).contains("Retry starts a new lab"_L1),
@@ -196,7 +196,7 @@ void TestRunEnds::anInterruptedRunIsOfferedAtTheNextStart()
     QVERIFY(castello.waitForFinished());
 
     openWindow();
-    QTRY_VERIFY(said(u"unfinishedRun"_s).contains("did not come to its end"_L1));
+    QTRY_VERIFY(said(u"unfinishedRun"_s).contains("did not finish"_L1));
     m_window->actionRegistry()->action(u"view.run"_s)->trigger();
     click(u"resumeNow"_s);
     QVERIFY(!see(u"unfinishedRun"_s));
@@ -211,7 +211,7 @@ void TestRunEnds::anInterruptedRunOfTheSampleIsOfferedAtTheNextStart()
     openWindow(20);
     deployUntilUnderWay();
     openWindow();
-    QTRY_VERIFY(said(u"unfinishedRun"_s).contains("did not come to its end"_L1));
+    QTRY_VERIFY(said(u"unfinishedRun"_s).contains("did not finish"_L1));
     click(u"resumeNow"_s);
     click(u"consentGo"_s);
     QTRY_VERIFY_WITH_TIMEOUT(said(u"runOutcome"_s).contains("tazlab is deployed"_L1), kLong);
@@ -228,9 +228,9 @@ void TestRunEnds::addressesThatAnotherCastleHoldsInTheLabAreFreed()
     QVERIFY(test::writeFile(m_file, twin));
     QTRY_VERIFY(see(u"runAgain"_s));
     QVERIFY(m_window->openFile(m_file));
-    QVERIFY(see(u"runReport"_s) && !see(u"runAgain"_s)); // it would deploy the twin
+    QVERIFY(!see(u"runReport"_s) && !see(u"runAgain"_s)); // it would deploy the twin
 
-    click(u"deployButton"_s);
+    click(u"planButton"_s);
     QTRY_VERIFY2_WITH_TIMEOUT(said(u"runOutcome"_s).contains("which is not of this castle"_L1),
         qPrintable(said(u"runOutcome"_s)),
         kLong);

@@ -38,6 +38,7 @@ private Q_SLOTS:
     void resetPutsEveryPanelBack();
     void aFloatingPanelTakesTheKeyboardAndGivesItBack();
     void aSmallScreenHoldsEveryPanel();
+    void bottomPanelsAreFoldedUntilTheyAreWanted();
 
 private:
     std::optional<test::WindowStage> m_stage;
@@ -136,7 +137,7 @@ void TestWorkbench::aLayoutOfTheReleaseGetsTheNewPanels()
     workbench->restoreLayout(old.saveState(1));
     QCOMPARE(workbench->dockWidgetArea(dock(u"palette"_s)), Qt::RightDockWidgetArea);
     QCOMPARE(workbench->tabifiedDockWidgets(dock(u"problems"_s)), QList {dock(u"health"_s)});
-    QCOMPARE(workbench->tabifiedDockWidgets(dock(u"preview"_s)).size(), 3);
+    QCOMPARE(workbench->tabifiedDockWidgets(dock(u"preview"_s)).size(), 4);
 }
 
 void TestWorkbench::panelsComeAfterTheDrawing()
@@ -233,6 +234,25 @@ void TestWorkbench::aSmallScreenHoldsEveryPanel()
             QVERIFY2(!overlaps, qPrintable(area->objectName() + u" on "_s + other->objectName()));
         }
     }
+}
+
+void TestWorkbench::bottomPanelsAreFoldedUntilTheyAreWanted()
+{
+    m_stage->window->resize(1366, 768);
+    m_stage->window->openSample();
+    QVERIFY(test::waitForPanels(m_stage->window.get()));
+    const auto *workbench = m_stage->window->findChild<Workbench *>();
+    const auto isFolded
+        = [workbench] { return workbench->centralWidget()->height() > workbench->height() - 60; };
+    QTRY_VERIFY(isFolded());
+    const QList<QTabBar *> bars = workbench->findChildren<QTabBar *>(Qt::FindDirectChildrenOnly);
+    QTabBar *tabs = *std::ranges::max_element(bars, {}, &QTabBar::count);
+    for (const auto &[tab, folds] : {std::pair(1, false), {2, false}, {2, true}, {2, false}}) {
+        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tab).center());
+        QTRY_COMPARE(isFolded(), folds);
+    }
+    m_stage->window->actionRegistry()->action(u"view.fold"_s)->trigger();
+    QTRY_VERIFY(isFolded());
 }
 
 QTEST_MAIN(TestWorkbench)

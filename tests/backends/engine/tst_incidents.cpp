@@ -200,7 +200,7 @@ void TestIncidents::noTimeServerAnswers()
 {
     m_stage->universe.guests.hasTimeServers = false;
     const QString told = failToDeploy();
-    QVERIFY2(told.contains(u"cannot set its clock"_s), qPrintable(told));
+    QVERIFY2(told.contains(u"cannot sync its clock"_s), qPrintable(told));
     m_stage->universe.guests.hasTimeServers = true;
     (void)deploy();
     QCOMPARE(m_stage->universe.guests.bootstrapCount(), 1);

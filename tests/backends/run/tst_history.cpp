@@ -68,6 +68,11 @@ void TestHistory::readsWhatTheJournalWrote()
     QCOMPARE(run.succeeded(), 1);
     QCOMPARE(run.duration(), 8s);
     QCOMPARE(run.steps, (QList<StepTrace> {{u"stop-vm/a"_s, StepState::Succeeded, u"off"_s, 7s}}));
+
+    // A lab's clock runs ahead, and reading back comes after the end.
+    QVERIFY(run.wallTime != run.began && run.wallTime <= QDateTime::currentDateTimeUtc());
+    QVERIFY((*journal)->noteUnverified());
+    QCOMPARE(readHistory(m_folder->path()).first().outcome, RunRecord::Outcome::Unverified);
 }
 
 void TestHistory::tellsOutcomesApart()

@@ -81,7 +81,7 @@ void TestDiagnosis::namesTheCause_data()
     QTest::newRow("budget") << StepKind::CordonAndDrain << ErrorCode::Timeout << QString()
                             << u"disruption budget"_s;
     QTest::newRow("does not end") << StepKind::ShutDownVm << ErrorCode::Timeout << QString()
-                                  << u"does not end"_s;
+                                  << u"does not shut down"_s;
 }
 
 void TestDiagnosis::namesTheCause()

@@ -222,7 +222,8 @@ void TestGitOpsSteps::copiesOnSystemDisksCountAsWell()
     castle.groups.last().dataDisks.clear();
     const ObservedWorld world = healthyWorld(castle);
     castle.groups.last().count = 3;
-    QVERIFY(hasNote(deploy(castle, world), u"3 machines that may hold data go in one run"_s));
+    QVERIFY(
+        hasNote(deploy(castle, world), u"3 machines that may hold data are removed in one run"_s));
     castle.groups.last().count = 4;
     QVERIFY(!hasNote(deploy(castle, world), u"may hold data"_s));
 }

@@ -334,14 +334,14 @@ void TestCanvas::everyStateHasItsSign()
     QFETCH(Theme::Scheme, scheme);
     Theme::instance()->setScheme(scheme);
     CanvasStage stage(sampleCastleText());
-    stage.model.stepGroup(u"groups.worker"_s, 5);
+    stage.model.stepGroup(u"groups.worker"_s, 8);
     stage.model.stepGroup(u"groups.controlplane"_s, 1);
     showEveryState(stage.live, stage.session.castle());
     stage.model.update();
     stage.model.zoomToFit();
     stage.selection.select(kWorker);
     stage.widget.show();
-    QCOMPARE(stage.model.legend().size(), 9); // all but drawn, and drifted, which nothing tells yet
+    QCOMPARE(stage.model.legend().size(), 12); // all but drawn and drifted
     QVERIFY(stage.item(u"legend"_s)->isVisible());
     const QImage image = stage.widget.grab().toImage();
     QVERIFY(!image.isNull());
@@ -361,12 +361,13 @@ void TestCanvas::theLegendLeavesRoomForTheDrawing()
     QVERIFY(!stage.item(u"legend"_s)->isVisible());
     showEveryState(stage.live, stage.session.castle());
     stage.model.update();
+    stage.model.zoomToFit();
     QVERIFY(stage.model.viewport()->zoom() < 0.6);
     const QQuickItem *legend = stage.item(u"legend"_s);
     QVERIFY(legend->isVisible());
     const QPointF drawing = stage.model.viewport()->toView(stage.model.bounds().topLeft());
-    QVERIFY2(
-        drawing.y() > legend->y() + legend->height(), qPrintable(QString::number(drawing.y())));
+    QVERIFY2(drawing.y() > legend->mapToScene({0, legend->height()}).y(),
+        qPrintable(QString::number(drawing.y())));
 }
 
 /// Two hundred machines, and an event loop that turns between any two events.

@@ -155,6 +155,9 @@ void TestLiveState::servicesFollowFlux()
     live.setWorld(view);
     QCOMPARE(live.stateOfService(blog), ItemState::Starting);
     QCOMPARE(live.wordsOfService(blog), QStringList {u"app-blog: waits"_s});
+    view.world.gitOps->kustomizations.first().isSuspended = true;
+    live.setWorld(view);
+    QCOMPARE(live.stateOfService(blog), ItemState::Suspended);
     Plan plan = planWith(Action::NoOp);
     Step wait;
     wait.id = u"await-flux/app-blog"_s;
@@ -175,6 +178,13 @@ void TestLiveState::servicesFollowFlux()
     plan.purpose = Plan::Purpose::Destroy;
     live.setPlan(plan);
     QCOMPARE(live.stateOfService(blog), ItemState::Leaving);
+    wait.kind = StepKind::DestroyVm;
+    wait.machine = kWorker;
+    plan.steps = {wait};
+    live.setPlan(plan);
+    live.beginRun();
+    live.handle({wait.id, StepState::Succeeded, {}, {}, {}});
+    QCOMPARE(live.stateOfService(blog), ItemState::Gone); // with the last machine
 }
 
 void TestLiveState::isReadyWhenItsStepsAreDone()

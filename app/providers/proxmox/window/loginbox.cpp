@@ -86,7 +86,7 @@ void LoginBox::followKind()
     m_name->setToolTip(isPerson()
             ? tr("With its realm: root@pam, name@pve")
             : tr("USER@REALM!NAME, as Proxmox lists it under Permissions, API Tokens"));
-    m_secret->setToolTip(isPerson() ? tr("A code of the second factor is asked for later")
+    m_secret->setToolTip(isPerson() ? tr("A two-factor code is requested later")
                                     : tr("Proxmox shows it once, when the token is made"));
     if (isPerson() == m_name->text().contains(u'!')) {
         m_name->setText(isPerson() ? kUsualUser : kUsualToken);
@@ -109,10 +109,16 @@ void LoginBox::setPlace(const QString &store, const QString &entry)
     QString text = tr("Kept as “%1” in %2, never in the castle. Empty: what is kept there already.")
                        .arg(entry, store);
     if (isPerson()) {
-        text += u' '
-            + tr("A code of the second factor is asked for when it is needed and never kept.");
+        text += u' ' + tr("A two-factor code is requested when needed and never stored.");
     }
     m_place->setText(text);
+}
+
+void LoginBox::setUsable(bool isUsable)
+{
+    for (QWidget *part : findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+        part->setEnabled(isUsable || part == m_commands);
+    }
 }
 
 QString LoginBox::name() const

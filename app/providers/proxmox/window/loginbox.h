@@ -35,6 +35,8 @@ public:
     void forgetSecret();
     [[nodiscard]] QLineEdit *secretField() const { return m_secret; }
     [[nodiscard]] QPushButton *connectButton() const { return m_connect; }
+    /// The commands that make a token can be read in any case.
+    void setUsable(bool isUsable);
 
 Q_SIGNALS:
     void connectWanted();

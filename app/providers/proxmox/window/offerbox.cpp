@@ -83,7 +83,7 @@ OfferBox::OfferBox(QWidget *parent)
     , m_hosts(new QListWidget(this))
     , m_form(new QFormLayout(this))
     , m_storageNote(new QLabel(this))
-    , m_authority(new QCheckBox(tr("Trust the server's own authorit&y from now on"), this))
+    , m_authority(new QCheckBox(tr("Trust the server's certificate authorit&y"), this))
 {
     m_form->setVerticalSpacing(Theme::instance()->gap());
     addHosts();
@@ -200,7 +200,7 @@ void OfferBox::showHosts(const QList<ProxmoxHost> &hosts)
     for (const ProxmoxHost &host : hosts) {
         QString text = host.name;
         if (!host.isOnline) {
-            text = tr("%1, not online").arg(host.name);
+            text = tr("%1, offline").arg(host.name);
         } else if (host.cores > 0) {
             text = tr("%1, %n core(s), %2", nullptr, host.cores)
                        .arg(host.name,

@@ -6,6 +6,7 @@
 #include "app/providers/proxmox/window/offerbox.h"
 #include "app/providers/proxmox/window/serverbox.h"
 #include "app/providers/proxmox/window/verdictbox.h"
+#include "app/widgets/confirmation.h"
 #include "app/widgets/noticebar.h"
 #include "backends/providers/proxmox/openproxmox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
@@ -184,7 +185,7 @@ void ProviderDialog::followName()
 void ProviderDialog::followTrust()
 {
     const bool isTrusted = m_server->isTrusted();
-    m_login->setEnabled(isTrusted);
+    m_login->setUsable(isTrusted);
     if (!isTrusted) {
         m_survey.reset();
         m_offer->forget();
@@ -200,9 +201,9 @@ void ProviderDialog::followActivity()
     using Activity = ProviderConnector::Activity;
     const Activity activity = m_connector->activity();
     const bool isBusy = activity != Activity::Idle;
-    m_doing->setText(activity == Activity::Looking ? tr("Looking at the server's certificate…")
-            : activity == Activity::Asking         ? tr("Asking what the server has…")
-            : activity == Activity::Keeping        ? tr("Keeping the credentials…")
+    m_doing->setText(activity == Activity::Looking ? tr("Checking the server's certificate…")
+            : activity == Activity::Asking         ? tr("Querying the server…")
+            : activity == Activity::Keeping        ? tr("Saving the credentials…")
                                                    : QString());
     for (QWidget *part : QList<QWidget *> {m_doing, m_progress, m_stop}) {
         part->setVisible(isBusy);
@@ -297,17 +298,12 @@ void ProviderDialog::followFailure(const Error &error)
 
 void ProviderDialog::askWhetherAllowed(const Error &error)
 {
-    auto *question = new QMessageBox(QMessageBox::Question,
-        tr("Credentials of another server"),
+    QMessageBox *question = makeQuestion(this,
+        u"allowQuestion"_s,
         tr("Send “%1” to %2, too?").arg(entry(), m_server->url().toString()),
-        QMessageBox::NoButton,
-        this);
-    question->setObjectName(u"allowQuestion"_s);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setTextFormat(Qt::PlainText);
-    question->setInformativeText(error.message);
-    QPushButton *send = question->addButton(tr("&Send"), QMessageBox::AcceptRole);
-    send->setObjectName(u"allowServer"_s);
+        error.message);
+    const QPushButton *send
+        = addAnswer(question, u"allowServer"_s, tr("&Send"), QMessageBox::AcceptRole);
     question->setDefaultButton(question->addButton(tr("&Cancel"), QMessageBox::RejectRole));
     connect(send, &QPushButton::clicked, this, [this, url = m_server->url(), trusted = trust()] {
         m_connector->ask(url, trusted, entry(), {}, ProviderConnector::Kept::AllowHere);

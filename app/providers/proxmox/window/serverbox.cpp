@@ -49,7 +49,7 @@ QUrl providerUrl(const QString &typed)
 ServerBox::ServerBox(QWidget *parent)
     : QGroupBox(tr("1  Server"), parent)
     , m_address(new QLineEdit(this))
-    , m_look(new QPushButton(tr("&Look"), this))
+    , m_look(new QPushButton(tr("Ch&eck server"), this))
     , m_notice(new NoticeBar(this))
     , m_fingerprint(new QLabel(this))
     , m_where(new QLabel(this))
@@ -75,7 +75,7 @@ void ServerBox::addAddress()
     m_address->setPlaceholderText(u"https://192.168.1.10:8006"_s);
     m_address->setToolTip(tr("As in the browser: name or address of any host of the cluster"));
     m_look->setObjectName(u"providerLook"_s);
-    m_look->setToolTip(tr("Looks at the server's certificate; nothing secret is sent"));
+    m_look->setToolTip(tr("Checks the server's certificate; nothing secret is sent"));
     m_look->setAutoDefault(false);
     auto *label = new QLabel(tr("&Address of Proxmox VE"), this);
     label->setBuddy(m_address);
@@ -158,8 +158,8 @@ QString ServerBox::nameNote() const
     if (m_finding->look.carriesName) {
         return {};
     }
-    return tr("The certificate was made out for %1, not for %2. That is common when a server is "
-              "called by its address.")
+    return tr("The certificate was issued for %1, not for %2. That is common when a server is "
+              "reached by IP address.")
         .arg(m_finding->look.names.join(u", "_s), url().host());
 }
 
@@ -195,8 +195,8 @@ void ServerBox::tellStanding()
         m_notice->tell(u"warning"_s,
             IconTint::Warning,
             {tr("Is this your server?"),
-                tr("It signs its certificate itself, as Proxmox does, so this computer cannot "
-                   "tell. Nothing secret was sent yet."),
+                tr("Its certificate is self-signed, as usual for Proxmox, so it cannot be "
+                   "verified. Nothing secret was sent yet."),
                 facts,
                 nameNote()});
     }

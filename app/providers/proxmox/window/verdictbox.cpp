@@ -83,10 +83,10 @@ void VerdictBox::judge(
         m_notice->tell(u"success"_s, IconTint::Ok, lines);
     } else {
         lines.prepend(errors > 0
-                ? tr("A deploy would fail on %n thing(s); the castle can be drawn meanwhile.",
+                ? tr("A deploy would fail on %n check(s); you can still edit the castle.",
                       nullptr,
                       errors)
-                : tr("A deploy would work, with %n doubt(s).", nullptr, doubts));
+                : tr("A deploy would work, with %n warning(s).", nullptr, doubts));
         m_notice->tell(u"warning"_s, IconTint::Warning, lines);
     }
     QStringList words {

@@ -24,15 +24,19 @@ void join(World &world, const QString &host)
     world.ha.wake();
 }
 
+void startAsRoot(World &world, const QString &host, int vmid)
+{
+    Task &task = world.tasks.create(host, u"qmstart"_s, QString::number(vmid), {u"root@pam"_s, {}});
+    world.tasks.run(task, startVm(&world, &task, host, vmid));
+}
+
 /// Source: pve-manager 9.2 PVE::API2::Nodes startall, which root runs when the host has booted.
 void bringBack(World &world, const QString &host)
 {
     join(world, host);
     for (const auto &[vmid, vm] : world.vms) {
         if (vm.host == host && vm.config.value(u"onboot"_s) == u"1") {
-            Task &task = world.tasks.create(
-                host, u"qmstart"_s, QString::number(vmid), {u"root@pam"_s, {}});
-            world.tasks.run(task, startVm(&world, &task, host, vmid));
+            startAsRoot(world, host, vmid);
         }
     }
 }
@@ -87,6 +91,18 @@ void loseHost(World &world, const QString &host, std::chrono::seconds duration)
         }
     }
     planReturn(world, host, duration, bringBack);
+}
+
+void crashVm(World &world, int vmid, std::chrono::seconds duration)
+{
+    guestWentDown(world, vmid);
+    world.scheduler.after(duration, [&world, vmid] {
+        const auto vm = world.vms.find(vmid);
+        if (vm != world.vms.end() && !vm->second.isRunning
+            && world.hosts[vm->second.host].isReachable) {
+            startAsRoot(world, vm->second.host, vmid);
+        }
+    });
 }
 
 void cutOffHost(World &world, const QString &host, std::chrono::seconds duration)

@@ -11,6 +11,9 @@ namespace castello::lab {
 /// nought. Nothing when there is no such host.
 void loseHost(World &world, const QString &host, std::chrono::seconds duration);
 
+/// A VM goes off at once, and somebody starts it after `duration`.
+void crashVm(World &world, int vmid, std::chrono::seconds duration);
+
 /// A host is cut off from the others, which pass calls for it on in vain, and its VMs run on. After
 /// `duration` it joins them again with everything as it is by then; never for nought. Nothing when
 /// there is no such host.

@@ -85,7 +85,7 @@ Async<QString> configureVm(
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     if (machine == nullptr || isAsAsked(vm, machine)) {
-        co_return Text::tr("is as the castle says");
+        co_return Text::tr("is up to date");
     }
     VmSpec spec = specOf(*cluster, *machine, vmidOf(step), {});
     spec.host = *step.host; // it stays where it is
@@ -193,11 +193,11 @@ Async<QString> destroyVm(
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
     if (isFree) {
-        co_return Text::tr("is gone");
+        co_return Text::tr("is destroyed");
     }
     CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
     if (!vm) {
-        co_return Text::tr("is gone");
+        co_return Text::tr("is destroyed");
     }
     const DestroyFact fact {{*step.host, vmidOf(step)}, vm->storages};
     if (const auto recorded = context->record(kDestroyFact, fact.toString()); !recorded) {
@@ -205,7 +205,7 @@ Async<QString> destroyVm(
     }
     CASTELLO_CO_CHECK(destroyInSpiteOfHa(cluster, step, context, stop));
     CASTELLO_CO_TRY(left, findLeftVolumes(cluster, fact, stop));
-    co_return left.isEmpty() ? Text::tr("is gone")
+    co_return left.isEmpty() ? Text::tr("is destroyed")
                              : Text::tr("is gone; disks with its VMID are still there: %1. %2")
                                    .arg(left.join(u", "_s), adviceOnLeftVolumes());
 }

@@ -5,6 +5,7 @@
 #include "app/window/workbench.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/sample.h"
+#include "tests/support/unplugging.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -162,8 +163,9 @@ void TestDrawing::byMouse()
     dropTile(u"workers"_s, at(hostPath(kPve)));
     dropTile(u"network"_s, QPoint(20, 20));
     QCOMPARE(castle().networks.keys(), QStringList {u"lan"_s});
-    QVERIFY(castle().groups.at(1).addresses.isEmpty());
+    QVERIFY(!castle().groups.at(1).addresses.isEmpty()); // it had none
 
+    QVERIFY(m_workspace->session.change(test::unplugging(castle())));
     drag(at(u"groups.worker"_s), at(u"networks.lan"_s), Qt::ShiftModifier);
     drag(at(u"groups.controlplane"_s), at(u"networks.lan"_s), Qt::ShiftModifier);
     QCOMPARE(castle().groups.at(0).addresses.keys(), QStringList {u"lan"_s});
@@ -186,7 +188,7 @@ void TestDrawing::byMouse()
     QCOMPARE(castle().groups.at(2).key, u"worker2"_s);
 
     QUndoStack *stack = m_workspace->session.undoStack();
-    QCOMPARE(stack->count(), 9);
+    QCOMPARE(stack->count(), 10);
     for (int step = 0; step < stack->count(); ++step) {
         QVERIFY(!stack->text(step).isEmpty());
     }
@@ -208,6 +210,7 @@ void TestDrawing::byKeyboard()
     tile(u"network"_s)->setFocus();
     press(Qt::Key_Return);
     QCOMPARE(castle().groups.size(), 2);
+    QVERIFY(m_workspace->session.change(test::unplugging(castle())));
 
     quick()->setFocus();
     m_workspace->selection.clear();

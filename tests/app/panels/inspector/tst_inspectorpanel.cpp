@@ -404,7 +404,7 @@ void TestInspectorPanel::showVm()
 void TestInspectorPanel::showsWhatTheProviderIsAt()
 {
     // Whether it is there, not whether it is shown yet: that takes a turn of the event loop.
-    const auto now = [this] { return m_panel->findChild<QLabel *>(u"fact.Provider now"_s); };
+    const auto now = [this] { return m_panel->findChild<QLabel *>(u"fact.Provider task"_s); };
     m_workspace->selection.select(machinePath(u"worker"_s, u"worker-2"_s));
     QVERIFY(!now());
     showVm();

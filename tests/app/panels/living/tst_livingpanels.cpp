@@ -19,6 +19,7 @@
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -98,11 +99,40 @@ private Q_SLOTS:
         QTest::keyClick(table, Qt::Key_Return);
         QCOMPARE(m_workspace->selection.current(), u"groups.worker.machines.worker-1"_s);
         QCOMPARE(subject(), u"worker-1/service0"_s);
+        m_workspace->selection.select(u"groups.worker.machines.worker-1"_s); // once more
+        QCOMPARE(subject(), u"worker-1"_s);
+        m_workspace->monitor.setSubject(u"service/worker-1/service0"_s);
         // Its neighbour must not take its place: the next command would go there.
         playNews(m_workspace.get(), {m_first.report, {}, {{}, {u"service/worker-1/service0"_s}}});
         QCOMPARE(subject(), QString());
         m_workspace->selection.select(u"groups.worker"_s);
         QCOMPARE(subject(), QString());
+    }
+
+    void aRefusedPasswordIsNotSentAgain()
+    {
+        const QSignalSpy looks(&m_workspace->run, &RunController::looked);
+        QTRY_VERIFY(
+            !looks.isEmpty() && m_workspace->run.activity() == RunController::Activity::Idle);
+        playNews(m_workspace.get(), m_first);
+        playNews(m_workspace.get(),
+            {.report = m_first.report, .haveVmsChanged = true, .isRefused = true});
+        QCOMPARE(m_workspace->run.activity(), RunController::Activity::Idle);
+        const auto before = looks.size();
+        for (int change = 0; change < 2; ++change) { // the second one while it looks at the first
+            playNews(m_workspace.get(), {.report = m_first.report, .haveVmsChanged = true});
+        }
+        QTRY_COMPARE_GE(looks.size(), before + 2);
+    }
+
+    void aCastleWithErrorsIsNotCalledUndeployed()
+    {
+        m_workspace->session.start(
+            sampleCastleText().replace("name: tazlab", "name: other").replace("v1.36.2", "1.36"));
+        QTRY_VERIFY(m_workspace->monitor.summary().contains(u"has errors"));
+        const QSignalSpy looks(&m_workspace->run, &RunController::looked);
+        m_workspace->session.replaceText(sampleCastleText().replace("name: tazlab", "name: other"));
+        QTRY_VERIFY(!looks.isEmpty() && m_workspace->monitor.summary().contains(u"is deployed"));
     }
 
     void theModelsFollowAnyChanges()

@@ -207,7 +207,6 @@ void TestTextPanel::findsText()
     QTest::keyClicks(field, u"GIB"_s);
     const qsizetype hits = test::sampleCastleText().count("GiB");
     QCOMPARE(m_editor->marks(CodeView::Layer::Search).size(), hits);
-    QTest::keyClick(field, Qt::Key_Return);
     QCOMPARE(m_editor->textCursor().selectedText(), u"GiB"_s);
     const int first = m_editor->textCursor().selectionStart();
     QTest::keyClick(field, Qt::Key_Return);

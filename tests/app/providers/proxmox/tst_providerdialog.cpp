@@ -159,6 +159,7 @@ void TestProviderDialog::openDialog()
 {
     m_window->actionRegistry()->action(u"castle.connect"_s)->trigger();
     QTRY_VERIFY(see(u"providerDialog"_s));
+    QVERIFY(see(u"providerSetup"_s)->isEnabled()); // before there is a server
 }
 
 void TestProviderDialog::look()

@@ -111,7 +111,7 @@ private Q_SLOTS:
                 lab::guestWentDown(stage.universe.world, 421);
             },
             u"volume/blog/posts"_s,
-            u"worker-1, worker-2|no copy|do not destroy"_s);
+            u"worker-1, worker-2|no redundancy|do not destroy"_s);
         row("a container that cannot start",
             mishap(Mishap::CrashingImage, u"blog"_s),
             u"deployment/blog/blog"_s,
@@ -127,11 +127,11 @@ private Q_SLOTS:
                     kBlogPart, {{u"spec"_s, QJsonObject {{u"suspend"_s, true}}}});
             },
             u"kustomization/flux-system/app-blog"_s,
-            u"suspended|do not reach|flux resume"_s);
+            u"suspended|are not applied|flux resume"_s);
         row("an unreachable repository",
             loseGit,
             u"gitrepository/flux-system/flux-system"_s,
-            u"does not reach|do not reach|Git server"_s);
+            u"does not reach|are not applied|Git server"_s);
         row("an expired certificate",
             mishap(Mishap::ExpiredCertificate),
             u"certificate/blog/blog-tls"_s,

@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/panels/living/drillmodel.h"
+
+#include "app/run/monitor/healthmodel.h"
+#include "qml/theme/theme.h"
+
+#include <QPainter>
+
+namespace castello {
+
+void DrillModel::clear(std::chrono::milliseconds expected)
+{
+    beginResetModel();
+    m_samples.clear();
+    m_expected = expected;
+    endResetModel();
+}
+
+void DrillModel::add(const Vitals &sample)
+{
+    if (m_samples.isEmpty()) {
+        beginResetModel();
+        m_samples.append(sample);
+        endResetModel();
+    } else {
+        m_samples.append(sample);
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    }
+}
+
+std::chrono::milliseconds DrillModel::elapsed() const
+{
+    return m_samples.isEmpty() ? std::chrono::milliseconds()
+                               : m_samples.last().time - m_samples.first().time;
+}
+
+int DrillModel::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() || m_samples.isEmpty() ? 0 : int(m_samples.first().gauges.size());
+}
+
+int DrillModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant DrillModel::data(const QModelIndex &index, int role) const
+{
+    const Gauge gauge = m_samples.last().gauges.value(index.row());
+    if (role == Qt::DecorationRole && index.column() == TitleColumn) {
+        return healthIcon(gauge.isWhole() ? HealthState::Healthy
+                : gauge.isServing()       ? HealthState::Degraded
+                                          : HealthState::Failed);
+    }
+    return role == Qt::DisplayRole
+        ? QStringList {gauge.title(), gauge.stateText()}.value(index.column())
+        : QVariant();
+}
+
+QVariant DrillModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    return orientation == Qt::Horizontal && role == Qt::DisplayRole
+        ? QStringList {tr("What"), tr("Now"), tr("Over time")}.value(section)
+        : QVariant();
+}
+
+CourseDelegate::CourseDelegate(DrillModel *model)
+    : QStyledItemDelegate(model)
+    , m_model(model)
+{ }
+
+void CourseDelegate::paint(
+    QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+{
+    constexpr int kLeast = 3; // pixels, of what is down
+    const Theme &theme = *Theme::instance();
+    const QRect area = option.rect.adjusted(4, 3, -4, -3);
+    const QList<Vitals> &samples = m_model->samples();
+    const auto xOf = [&](const Vitals &it) {
+        return area.left() + int(area.width() * (it.time - samples.first().time) / m_model->span());
+    };
+    painter->fillRect(area, theme.raised());
+    for (qsizetype at = 0; at + 1 < samples.size(); ++at) {
+        const Gauge gauge = samples.at(at).gauges.value(index.row());
+        const int height = std::max(
+            kLeast, gauge.isWhole() ? area.height() : area.height() * gauge.up / gauge.wanted);
+        const int left = xOf(samples.at(at));
+        painter->fillRect(left,
+            area.bottom() + 1 - height,
+            xOf(samples.at(at + 1)) - left,
+            height,
+            gauge.isWhole()         ? theme.ok()
+                : gauge.isServing() ? theme.warning()
+                                    : theme.error());
+    }
+}
+
+} // namespace castello

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "model/health/drill.h"
+
+#include <QAbstractTableModel>
+#include <QStyledItemDelegate>
+
+namespace castello {
+
+/// A row for each gauge of a drill: how it is now, and its course.
+class DrillModel : public QAbstractTableModel
+{
+    Q_OBJECT
+public:
+    enum Column { TitleColumn, NowColumn, CourseColumn, ColumnCount };
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    /// The course is drawn to the scale of `expected`, until it takes longer.
+    void clear(std::chrono::milliseconds expected = {});
+    void add(const Vitals &sample);
+    [[nodiscard]] const QList<Vitals> &samples() const { return m_samples; }
+    [[nodiscard]] std::chrono::milliseconds elapsed() const;
+    [[nodiscard]] std::chrono::milliseconds span() const { return std::max(elapsed(), m_expected); }
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] QVariant headerData(
+        int section, Qt::Orientation orientation, int role) const override;
+
+private:
+    QList<Vitals> m_samples;
+    std::chrono::milliseconds m_expected {0};
+};
+
+/// Draws a gauge's course as a strip: as high as its share that is up, and in the colour of its
+/// state.
+class CourseDelegate : public QStyledItemDelegate
+{
+    Q_OBJECT
+public:
+    /// The model is its parent.
+    explicit CourseDelegate(DrillModel *model);
+    void paint(QPainter *painter,
+        const QStyleOptionViewItem &option,
+        const QModelIndex &index) const override;
+
+private:
+    const DrillModel *m_model;
+};
+
+} // namespace castello

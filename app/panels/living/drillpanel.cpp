@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/panels/living/drillpanel.h"
+
+#include "app/panels/living/drillmodel.h"
+#include "app/panels/living/livingtable.h"
+#include "app/run/drilljob.h"
+#include "app/widgets/spokenlabel.h"
+#include "app/workspace.h"
+
+#include <QAccessible>
+#include <QComboBox>
+#include <QPushButton>
+#include <QSplitter>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
+    : LivingPanel(workspace,
+          tr("Deploy to the lab; then cut a host's power or crash a machine here, and see what the "
+             "cluster makes of it."),
+          parent)
+    , m_workspace(workspace)
+    , m_kind(new QComboBox)
+    , m_target(new QComboBox)
+    , m_start(new QPushButton(tr("Start the drill")))
+    , m_model(new DrillModel(this))
+    , m_report(new RowDetails(u"drillReport"_s, tr("Report of the drill")))
+    , m_job(&workspace->run)
+{
+    m_kind->setObjectName(u"drillKind"_s);
+    m_kind->addItems({tr("Cut a host's power"),
+        tr("Crash a machine"),
+        tr("Fill a machine's disk"),
+        tr("Renumber by DHCP")}); // as Drill::Kind
+    m_target->setObjectName(u"drillTarget"_s);
+    m_target->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_start->setObjectName(u"drillStart"_s);
+    auto *table = new LivingTable(u"drillTable"_s,
+        tr("What is up during the drill"),
+        m_model,
+        {u"Longhorn replicas MM"_s, u"0 of 3, no quorum"_s, QString()});
+    table->setItemDelegateForColumn(DrillModel::CourseColumn, new CourseDelegate(m_model));
+    table->setPlaceholder(tr("Quorum, replicas and applications are shown here."));
+    table->setFocusPolicy(Qt::NoFocus); // until it has rows: the keyboard begins at the choice
+    connect(m_model, &DrillModel::modelReset, table, [this, table] {
+        table->setFocusPolicy(m_model->rowCount() > 0 ? Qt::StrongFocus : Qt::NoFocus);
+    });
+    auto *halves = new QSplitter;
+    halves->addWidget(table);
+    halves->addWidget(m_report);
+    halves->setSizes({6000, 4000});
+    fill({m_kind, m_target, m_start}, {halves});
+    setSpokenLabel(m_kind, tr("Drill"));
+    setSpokenLabel(m_target, tr("Host or machine"));
+
+    connect(m_kind, &QComboBox::currentIndexChanged, this, &DrillPanel::listTargets);
+    connect(m_start, &QPushButton::clicked, this, &DrillPanel::start);
+    connect(monitor().health(), &HealthModel::modelReset, this, &DrillPanel::listTargets);
+    connect(&monitor(), &CastleMonitor::changed, this, &DrillPanel::showState);
+    connect(&workspace->run, &RunController::castleChanged, this, &DrillPanel::forget);
+    connect(&workspace->run, &RunController::runStarted, this, &DrillPanel::forget);
+    listTargets();
+    forget();
+}
+
+void DrillPanel::begin(Drill::Kind kind, const QString &target)
+{
+    if (!m_job.isOn()) {
+        m_kind->setCurrentIndex(int(kind));
+        m_target->setCurrentIndex(std::max(m_target->findText(target.section(u'/', -1)), 0));
+        start();
+    }
+}
+
+void DrillPanel::listTargets()
+{
+    const auto kind = Drill::Kind(m_kind->currentIndex());
+    QStringList names;
+    for (const HealthItem &item : monitor().health()->items()) {
+        if (item.kind == (kind == Drill::Kind::PowerCut ? HealthKind::Host : HealthKind::Machine)) {
+            names.append(item.name.section(u'/', -1));
+        }
+    }
+    names.sort();
+    m_target->clear();
+    m_target->addItems(names);
+    m_target->setHidden(kind == Drill::Kind::Dhcp);
+}
+
+void DrillPanel::start()
+{
+    using namespace std::chrono_literals;
+    const auto &world = m_workspace->live.world();
+    if (m_job.isOn() || !world || m_workspace->run.place() != Place::Lab) {
+        return;
+    }
+    // Long enough to be watched, however fast the lab goes.
+    const auto kind = Drill::Kind(m_kind->currentIndex());
+    const auto watchable = std::clamp(std::chrono::seconds(qRound(world->speed * 18)),
+        std::chrono::seconds(2min),
+        std::chrono::seconds(20min));
+    m_drill = {kind, m_target->currentText(), kind == Drill::Kind::Dhcp ? 1min : watchable};
+    DrillOrder order {m_drill, {}, m_workspace->session.castle().apps.keys()};
+    for (const ObservedVm &vm : world->ownership.ours) {
+        order.vms.append(vm.id);
+    }
+    m_named.reset();
+    m_attentionBefore = monitor().health()->attentionCount();
+    m_model->clear(m_drill.duration + 2min);
+    m_report->tell(titleOf(m_drill), {tr("The report follows when everything is up again.")});
+    const auto tell = m_job.relay<Vitals>([this](const Vitals &sample) { take(sample); });
+    m_job.start<void>(
+        [order, tell](const std::stop_token &stop) { return runDrill(order, tell, stop); },
+        [this](const Result<void> &outcome) { end(outcome); });
+    showState();
+}
+
+void DrillPanel::take(const Vitals &sample)
+{
+    m_model->add(sample);
+    if (!m_named && monitor().health()->attentionCount() > m_attentionBefore) {
+        m_named = m_model->elapsed();
+    }
+    monitor().lookNow(); // its own pace is by the computer's clock
+}
+
+void DrillPanel::end(const Result<void> &outcome)
+{
+    const QStringList lines = outcome ? drillReport(m_drill, m_model->samples(), m_named)
+                                      : QStringList {outcome.error().toString()};
+    m_report->tell(outcome ? titleOf(m_drill) : tr("The drill was not carried out"), lines);
+    QAccessibleAnnouncementEvent news(this, lines.join(u' '));
+    QAccessible::updateAccessibility(&news);
+    showState();
+}
+
+void DrillPanel::forget()
+{
+    m_job.abandon();
+    m_model->clear();
+    m_report->tell(tr("Drills"),
+        {m_workspace->run.place() == Place::Lab
+                ? tr("The lab breaks something and repairs it after a while. Nothing real is "
+                     "touched.")
+                : tr("They run in the lab only: choose it as the provider, and deploy there.")});
+    showState();
+}
+
+void DrillPanel::showState()
+{
+    const bool canStart = !m_job.isOn() && m_workspace->run.place() == Place::Lab
+        && monitor().phase() == CastleMonitor::Phase::Watching;
+    if (!canStart && m_start->hasFocus()) {
+        m_report->setFocus();
+    }
+    m_start->setEnabled(canStart);
+}
+
+} // namespace castello

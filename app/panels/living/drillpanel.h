@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/panels/living/livingpanel.h"
+#include "app/run/sidejob.h"
+#include "model/health/drill.h"
+
+class QComboBox;
+class QPushButton;
+
+namespace castello {
+
+class DrillModel;
+class RowDetails;
+
+/// Breaks something in the lab, shows what the castle makes of it, and reports at the end.
+class DrillPanel : public LivingPanel
+{
+    Q_OBJECT
+public:
+    /// `workspace` must outlive it.
+    explicit DrillPanel(Workspace *workspace, QWidget *parent = nullptr);
+
+    /// On that host or machine; on the first one where it is none of these. Nothing while another
+    /// is on.
+    void begin(Drill::Kind kind, const QString &target);
+
+private:
+    void listTargets();
+    void start();
+    void take(const Vitals &sample);
+    void end(const Result<void> &outcome);
+    void forget();
+    void showState();
+
+    Workspace *m_workspace;
+    QComboBox *m_kind;
+    QComboBox *m_target;
+    QPushButton *m_start;
+    DrillModel *m_model;
+    RowDetails *m_report;
+    Drill m_drill;
+    int m_attentionBefore = 0;
+    std::optional<std::chrono::milliseconds> m_named;
+    SideJob m_job;
+};
+
+} // namespace castello

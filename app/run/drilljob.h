@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/async/async.h"
+#include "model/health/drill.h"
+
+namespace castello {
+
+/// A drill on the rehearsal of one castle.
+struct DrillOrder
+{
+    Drill drill;
+    QStringList vms;
+    QStringList namespaces; ///< of its applications
+};
+
+/// Tells the vitals before the drill, then five times a second until all has been up again for a
+/// while or a quarter of an hour of the lab's time has gone by since it should be. The lab ends the
+/// drill also when this is stopped. Errors: those of LabClient; Conflict when not everything is up
+/// before.
+[[nodiscard]] Async<void> runDrill(
+    DrillOrder order, std::function<void(const Vitals &)> tell, std::stop_token stop);
+
+} // namespace castello

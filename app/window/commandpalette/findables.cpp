@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/window/commandpalette/findables.h"
+
+#include "app/panels/canvas/canvasview.h"
+#include "app/window/actionregistry.h"
+#include "app/window/workbench.h"
+#include "app/workspace.h"
+#include "model/base/text.h"
+#include "qml/canvas/models/paletteentries.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+QList<QAction *> findablesOf(
+    Workspace *workspace, Workbench *workbench, const ActionRegistry &actions, QObject *owner)
+{
+    QList<QAction *> all;
+    const auto add = [&](QString text, const std::function<void()> &act) {
+        all.append(new QAction(text.replace(u'&', "&&"_L1), owner));
+        QObject::connect(all.last(), &QAction::triggered, workbench, act);
+    };
+    for (const QString &setting : {Text::tr("Language"),
+             Text::tr("Key store"),
+             Text::tr("Speed of the lab"),
+             Text::tr("Autosave"),
+             Text::tr("Mouse wheel")}) {
+        add(Text::tr("Settings: %1").arg(setting),
+            [action = actions.action(u"file.settings"_s)] { action->trigger(); });
+    }
+    if (!workbench->isVisible()) {
+        return all;
+    }
+    QSet<QString> listed;
+    for (const CanvasItem &item : workbench->canvas()->viewModel()->items()->items()) {
+        if (!listed.contains(item.path)) { // a group is drawn on each of its hosts
+            listed.insert(item.path);
+            add(item.kindName.isEmpty() ? item.title : u"%1 (%2)"_s.arg(item.title, item.kindName),
+                [=, path = item.path] {
+                    workspace->selection.reveal(path);
+                    workbench->goTo(u"canvas"_s);
+                });
+        }
+    }
+    for (const PaletteEntry &entry : paletteEntries()) {
+        if (workspace->session.isReadable()
+            && addFromPalette(workspace->session.castle(), entry.kind)) {
+            add(Text::tr("Add: %1").arg(entry.label),
+                [workbench, kind = entry.kind] { workbench->canvas()->addFromPalette(kind); });
+        }
+    }
+    for (const HealthItem &item : workspace->monitor.health()->items()) {
+        if (!item.logs.isEmpty()) {
+            add(Text::tr("Log of %1").arg(item.name), [=, id = item.id()] {
+                workspace->monitor.setSubject(id);
+                workbench->goTo(u"logs"_s);
+            });
+        }
+    }
+    return all;
+}
+
+} // namespace castello

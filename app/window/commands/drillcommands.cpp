@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/window/commands/drillcommands.h"
+
+#include "app/panels/living/drillpanel.h"
+#include "app/window/actionregistry.h"
+#include "app/window/workbench.h"
+#include "app/workspace.h"
+#include "model/base/text.h"
+
+namespace castello {
+
+void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *workbench)
+{
+    const auto add = [=](Drill::Kind kind, const QString &text, const QString &purpose) {
+        QAction *action = actions->add(QStringLiteral("drill.") + stableName(kind), text);
+        describe(action, purpose);
+        QObject::connect(action, &QAction::triggered, workbench, [=] {
+            workbench->reveal(QStringLiteral("health"));
+            workbench->reveal(QStringLiteral("drills"));
+            workbench->findChild<DrillPanel *>()->begin(
+                kind, workspace->monitor.subject().value_or(HealthItem()).name);
+        });
+        const auto follow = [workspace, action] {
+            const CastleMonitor &monitor = workspace->monitor;
+            setObstacle(action,
+                workspace->run.place() != Place::Lab ? Text::tr("Drills run in the lab only")
+                    : monitor.phase() != CastleMonitor::Phase::Watching ? monitor.summary()
+                                                                        : QString());
+        };
+        QObject::connect(&workspace->monitor, &CastleMonitor::changed, workbench, follow);
+        follow();
+    };
+    add(Drill::Kind::PowerCut,
+        Text::tr("Cut the &power"),
+        Text::tr("A drill in the lab: the selected host, or the first one, loses its power for a "
+                 "while"));
+    add(Drill::Kind::Crash,
+        Text::tr("Cras&h"),
+        Text::tr("A drill in the lab: the selected machine, or the first one, goes off and is "
+                 "started later"));
+    add(Drill::Kind::FullDisk,
+        Text::tr("F&ill the disk"),
+        Text::tr("A drill in the lab: the system disk of the selected machine, or the first one, "
+                 "is full for a while"));
+    add(Drill::Kind::Dhcp,
+        Text::tr("Renu&mber by DHCP"),
+        Text::tr("A drill in the lab: every host reboots, which gives machines without a static "
+                 "address a new one"));
+}
+
+} // namespace castello

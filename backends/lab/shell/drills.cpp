@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/lab/shell/drills.h"
+
+#include "backends/lab/core/operations/outage.h"
+#include "backends/lab/guests/flux/longhorn.h"
+#include "backends/lab/shell/universe.h"
+
+#include <QJsonArray>
+
+namespace castello::lab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QList<const TalosMachine *> drilledMachines(Universe &universe, const QJsonObject &request)
+{
+    QList<const TalosMachine *> machines;
+    for (const QJsonValue vmid : request[u"vms"].toArray()) {
+        if (const TalosMachine *machine = universe.guests.machine(vmid.toString().toInt());
+            machine && machine->disk().config) {
+            machines.append(machine);
+        }
+    }
+    return machines;
+}
+
+QJsonObject gaugeJson(const QString &kind, qsizetype up, qsizetype wanted, const QString &name = {})
+{
+    return {{u"kind"_s, kind}, {u"name"_s, name}, {u"up"_s, up}, {u"wanted"_s, wanted}};
+}
+
+QJsonArray gaugesOf(const TalosCluster &cluster, const QStringList &up, const QJsonArray &spaces)
+{
+    const auto &members = cluster.etcd.members();
+    QJsonArray gauges {
+        gaugeJson(u"etcd"_s, std::ranges::count_if(members, &EtcdMember::isUp), members.size()),
+        gaugeJson(u"machines"_s, up.size(), cluster.kubernetes.members().size())};
+    if (const QStringList holders = longhornMachines(cluster.objects).mid(0, 3);
+        !holders.isEmpty()) { // as keepLonghornVolumes
+        gauges << gaugeJson(u"longhorn"_s,
+            std::ranges::count_if(holders, [&up](const QString &it) { return up.contains(it); }),
+            holders.size());
+    }
+    const auto addApplication
+        = [&](const QString &name, const QString &space, const QString &app, int wanted) {
+              const auto answers = [&](const Pod &pod) {
+                  return pod.space == space && pod.app == app && pod.isReady
+                      && up.contains(pod.kubernetesNode);
+              };
+              gauges << gaugeJson(u"application"_s,
+                  std::ranges::count_if(cluster.kubernetes.pods(), answers),
+                  wanted,
+                  name);
+          };
+    for (const QJsonValue space : spaces) {
+        for (const QJsonObject &it :
+            cluster.objects.list(u"apps/v1"_s, u"Deployment"_s, space.toString())) {
+            addApplication(
+                keyOf(it).name, keyOf(it).space, keyOf(it).name, it[u"spec"][u"replicas"].toInt(1));
+        }
+    }
+    addApplication(u"CoreDNS"_s, u"kube-system"_s, u"kube-dns"_s, 2);
+    return gauges;
+}
+
+} // namespace
+
+QString beginDrill(Universe &universe, const QJsonObject &request)
+{
+    const QString kind = request[u"kind"].toString();
+    const QString target = request[u"target"].toString();
+    const std::chrono::seconds duration(std::max(request[u"seconds"].toInt(), 1));
+    QSet<QString> hosts;
+    for (const TalosMachine *machine : drilledMachines(universe, request)) {
+        if (kind == u"dhcp" || (kind == u"power-cut" && machine->hardware().host == target)) {
+            hosts.insert(machine->hardware().host);
+        } else if (kind == u"crash" && machine->hostname() == target) {
+            crashVm(universe.world, machine->vmid(), duration);
+            return {};
+        } else if (kind == u"full-disk" && machine->hostname() == target) {
+            universe.guests.mishaps.add(Mishap::FullDisk, target);
+            universe.scheduler.after(duration,
+                [&universe, target] { universe.guests.mishaps.end(Mishap::FullDisk, target); });
+            return {};
+        }
+    }
+    for (const QString &host : std::as_const(hosts)) {
+        loseHost(universe.world, host, duration);
+    }
+    return hosts.isEmpty()
+        ? u"No machine of this castle is called \"%1\" or runs there."_s.arg(target)
+        : QString();
+}
+
+QJsonObject vitalsOf(Universe &universe, const QJsonObject &request)
+{
+    const TalosCluster *cluster = nullptr;
+    QStringList up;
+    QJsonArray running;
+    for (const TalosMachine *machine : drilledMachines(universe, request)) {
+        cluster = universe.guests.cluster(machine->disk().config->identity);
+        if (machine->stage() != TalosMachine::Stage::Running || cluster == nullptr) {
+            continue;
+        }
+        running << QJsonObject {{u"name"_s, machine->hostname()},
+            {u"address"_s, machine->address() ? machine->address()->toString() : QString()},
+            {u"static"_s, machine->disk().config->address(machine->hardware()).has_value()}};
+        const KubernetesNode *object = cluster->kubernetes.findNode(machine->hostname());
+        if (machine->session().isRegistered && object
+            && object->ready == KubernetesNode::Ready::Yes) {
+            up << machine->hostname();
+        }
+    }
+    return {{u"time"_s, qint64(universe.scheduler.now().time_since_epoch().count())},
+        {u"machines"_s, running},
+        {u"gauges"_s,
+            cluster ? gaugesOf(*cluster, up, request[u"namespaces"].toArray()) : QJsonArray()}};
+}
+
+} // namespace castello::lab

@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/health/drill.h"
+
+#include "model/base/text.h"
+
+#include <QJsonArray>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString spanText(std::chrono::milliseconds span)
+{
+    const qint64 seconds = std::chrono::round<std::chrono::seconds>(span).count();
+    if (seconds > 0 && seconds % 60 == 0) {
+        return Text::tr("%1 min").arg(seconds / 60);
+    }
+    return seconds < 60 ? Text::tr("%1 s", "seconds").arg(seconds)
+                        : Text::tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60);
+}
+
+/// A sample stands for the time until the next one.
+QString courseOf(const QList<Vitals> &samples, qsizetype which)
+{
+    Gauge lowest = samples.first().gauges.at(which);
+    std::chrono::milliseconds reduced {0};
+    std::chrono::milliseconds down {0};
+    for (qsizetype at = 0; at < samples.size(); ++at) {
+        const Gauge gauge = samples.at(at).gauges.value(which, lowest);
+        const auto span = samples.value(at + 1, samples.last()).time - samples.at(at).time;
+        reduced += gauge.isWhole() ? decltype(span)(0) : span;
+        down += gauge.isServing() ? decltype(span)(0) : span;
+        lowest = gauge.up < lowest.up ? gauge : lowest;
+    }
+    if (lowest.isWhole()) {
+        return Text::tr("not affected.");
+    }
+    const QString low = Text::tr("as few as %1 of %2; %3 below full strength.")
+                            .arg(lowest.up)
+                            .arg(lowest.wanted)
+                            .arg(spanText(reduced));
+    const QString verdict = lowest.kind == Gauge::Kind::Etcd
+        ? (lowest.isServing() ? Text::tr("quorum held")
+                              : Text::tr("no quorum for %1").arg(spanText(down)))
+        : lowest.kind == Gauge::Kind::Application
+        ? (lowest.isServing() ? Text::tr("answered throughout")
+                              : Text::tr("did not answer for %1").arg(spanText(down)))
+        : QString();
+    return verdict.isEmpty() ? low : verdict + u"; "_s + low;
+}
+
+QString addressesLine(const Vitals &before, const Vitals &after)
+{
+    QStringList moved = after.byDhcp;
+    for (const auto &[machine, address] : before.addresses.asKeyValueRange()) {
+        if (after.addresses.value(machine) != address && !moved.contains(machine)) {
+            moved.append(machine);
+        }
+    }
+    return moved.isEmpty()
+        ? Text::tr("Addresses: all %n machine(s) came back with theirs, which are static. With new "
+                   "DHCP leases, etcd's members would have lost each other.",
+              nullptr,
+              int(before.addresses.size()))
+        : Text::tr("Addresses: these depend on DHCP, or did not come back with theirs: %1")
+              .arg(moved.join(", "_L1));
+}
+
+} // namespace
+
+QString Gauge::title() const
+{
+    return kind == Kind::Etcd    ? Text::tr("etcd members")
+        : kind == Kind::Machines ? Text::tr("Machines ready")
+        : kind == Kind::Longhorn ? Text::tr("Longhorn replicas")
+                                 : name;
+}
+
+QString Gauge::stateText() const
+{
+    const QString count = Text::tr("%1 of %2", "how many are up").arg(up).arg(wanted);
+    if (kind == Kind::Etcd) {
+        return (isServing() ? Text::tr("%1, quorum") : Text::tr("%1, no quorum")).arg(count);
+    }
+    return kind != Kind::Application
+        ? count
+        : (isServing() ? Text::tr("%1, answers") : Text::tr("%1, no answer")).arg(count);
+}
+
+Vitals vitalsFromJson(const QJsonObject &json)
+{
+    static const QStringList kinds {u"etcd"_s, u"machines"_s, u"longhorn"_s, u"application"_s};
+    Vitals vitals {std::chrono::milliseconds(json[u"time"].toInteger())};
+    for (const QJsonValue gauge : json[u"gauges"].toArray()) {
+        if (const qsizetype kind = kinds.indexOf(gauge[u"kind"].toString()); kind >= 0) {
+            vitals.gauges.append({Gauge::Kind(kind),
+                gauge[u"name"].toString(),
+                gauge[u"up"].toInt(),
+                gauge[u"wanted"].toInt()});
+        }
+    }
+    for (const QJsonValue machine : json[u"machines"].toArray()) {
+        vitals.addresses.insert(machine[u"name"].toString(), machine[u"address"].toString());
+        if (!machine[u"static"].toBool()) {
+            vitals.byDhcp.append(machine[u"name"].toString());
+        }
+    }
+    return vitals;
+}
+
+QString stableName(Drill::Kind kind)
+{
+    constexpr std::array kNames {"power-cut", "crash", "full-disk", "dhcp"};
+    return QString::fromLatin1(kNames.at(size_t(kind)));
+}
+
+QString titleOf(const Drill &drill)
+{
+    switch (drill.kind) {
+    case Drill::Kind::PowerCut:
+        return Text::tr("%1 without power for %2").arg(drill.target, spanText(drill.duration));
+    case Drill::Kind::Crash:
+        return Text::tr("%1 crashed and off for %2").arg(drill.target, spanText(drill.duration));
+    case Drill::Kind::FullDisk:
+        return Text::tr("The system disk of %1 full for %2")
+            .arg(drill.target, spanText(drill.duration));
+    case Drill::Kind::Dhcp:
+        break;
+    }
+    return Text::tr("Every host rebooted, as when DHCP hands out new addresses");
+}
+
+QStringList drillReport(const Drill &drill,
+    const QList<Vitals> &samples,
+    std::optional<std::chrono::milliseconds> named)
+{
+    QStringList lines;
+    if (drill.kind == Drill::Kind::Dhcp) {
+        lines << addressesLine(samples.first(), samples.last());
+    }
+    for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
+        lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
+    }
+    lines << (named ? Text::tr("Health: named it after %1.").arg(spanText(*named))
+                    : Text::tr("Health: named nothing new."));
+    auto end = samples.crbegin();
+    while (end->isWhole() && end + 1 != samples.crend() && (end + 1)->isWhole()) {
+        ++end;
+    }
+    const QString whole = spanText(end->time - samples.first().time);
+    return lines << (samples.last().isWhole()
+                   ? Text::tr("End: everything was up %1 after the start, by the lab's clock.")
+                   : Text::tr("End: not everything was up %1 after the start; see Health."))
+                        .arg(whole);
+}
+
+} // namespace castello

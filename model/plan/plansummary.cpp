@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/plan/plansummary.h"
+
+#include "model/base/text.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool hasStepOf(const Plan &plan, StepKind kind)
+{
+    return std::ranges::contains(plan.steps, kind, &Step::kind);
+}
+
+bool deletesFiles(const Plan &plan)
+{
+    return std::ranges::contains(plan.files, FileChange::Kind::Deleted, &FileChange::kind);
+}
+
+/// `parts`, of which empty ones are left out, or else `otherwise`.
+QString sentenceOf(const QString &form, QStringList parts, const QString &otherwise)
+{
+    parts.removeAll(QString());
+    return form.arg(parts.isEmpty() ? otherwise : parts.join("; "_L1));
+}
+
+QString machinesSentence(const Plan &plan)
+{
+    const PlanSummary sum = plan.summary();
+    const bool isUnfinished = std::ranges::any_of(
+        plan.steps, [](const Step &step) { return step.machine.has_value(); });
+    return sentenceOf(Text::tr("Machines: %1."),
+        {sum.create > 0 ? Text::tr("%n to create", "machines", sum.create) : QString(),
+            sum.change > 0 ? Text::tr("%n to change", "machines", sum.change) : QString(),
+            sum.destroy > 0 ? Text::tr("%n to destroy", "machines", sum.destroy) : QString()},
+        isUnfinished ? Text::tr("none is created or destroyed; those that exist are brought up")
+                     : Text::tr("no change"));
+}
+
+QString servicesSentence(const Plan &plan)
+{
+    if (plan.purpose == Plan::Purpose::Destroy) {
+        return Text::tr("Services: %1.").arg(Text::tr("all stop with the machines"));
+    }
+    QStringList parts;
+    for (const Step &step : plan.steps) {
+        if (step.kind == StepKind::AwaitFlux) {
+            parts.append(step.subject);
+        }
+    }
+    const QString flux = hasStepOf(plan, StepKind::InstallFlux)
+        ? Text::tr("Flux is installed or upgraded")
+        : hasStepOf(plan, StepKind::ConnectFlux) ? Text::tr("Flux is connected to its repository")
+                                                 : QString();
+    return sentenceOf(Text::tr("Services: %1."),
+        {flux,
+            parts.isEmpty() ? QString() : Text::tr("Flux reconciles %1").arg(parts.join(", "_L1)),
+            hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("Longhorn is uninstalled")
+                                                      : QString(),
+            deletesFiles(plan) ? Text::tr("what is deleted in Git is pruned") : QString()},
+        plan.files.isEmpty() ? Text::tr("no change")
+                             : Text::tr("Flux applies what changes in Git"));
+}
+
+QString gitSentence(const Plan &plan, const Castle &castle)
+{
+    const bool keeps = castle.gitops.infrastructure
+        && (hasStepOf(plan, StepKind::EnsureSecrets)
+            || hasStepOf(plan, StepKind::KeepCertificates));
+    return sentenceOf(Text::tr("Git: %1."),
+        {plan.files.isEmpty() ? QString()
+                              : Text::tr("%n file(s) change in the workloads repository",
+                                    nullptr,
+                                    int(plan.files.size())),
+            keeps ? Text::tr(
+                        "the infrastructure repository gets the castle's files, secrets encrypted")
+                  : QString()},
+        Text::tr("no change"));
+}
+
+QString dataSentence(const Plan &plan)
+{
+    const int machines = plan.summary().destroy;
+    return sentenceOf(Text::tr("Data: %1."),
+        {machines > 0
+                ? Text::tr("the disks of %n machine(s) are deleted for good", nullptr, machines)
+                : QString(),
+            hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("every Longhorn volume is deleted")
+                                                      : QString(),
+            deletesFiles(plan) ? Text::tr("a chart that is removed may delete its claims")
+                               : QString()},
+        Text::tr("no disk or volume is deleted"));
+}
+
+} // namespace
+
+QStringList summarySentences(const Plan &plan, const Castle &castle)
+{
+    return {machinesSentence(plan),
+        servicesSentence(plan),
+        gitSentence(plan, castle),
+        dataSentence(plan)};
+}
+
+} // namespace castello

@@ -1,0 +1,232 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// A newcomer with a mouse and a lab: from the first start to a castle of their own, and its drills.
+#include "app/panels/canvas/canvasview.h"
+#include "app/panels/living/livingtable.h"
+#include "app/run/deployedsnapshot.h"
+#include "app/widgets/focus.h"
+#include "app/widgets/style/appstyle.h"
+#include "backends/run/history.h"
+#include "tests/support/labend.h"
+#include "tests/support/panels.h"
+#include "tests/support/says.h"
+#include "tests/support/windowstage.h"
+
+#include <QApplication>
+#include <QLabel>
+#include <QMenu>
+#include <QQuickItem>
+#include <QQuickWidget>
+#include <QToolButton>
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int kLong = 120'000;
+const QString kHost = u"providers.home.hosts.pve"_s;
+
+} // namespace
+
+class TestFirstMinute : public QObject
+{
+    Q_OBJECT
+    std::optional<test::WindowStage> m_stage;
+    int m_clicks = 0;
+
+    template <class T = QWidget>
+    [[nodiscard]] T *see(const QString &name) const
+    {
+        const auto found = m_stage->window->findChildren<T *>(name);
+        const auto it = std::ranges::find_if(
+            found, [](const T *one) { return isInSight(one) && one->isEnabled(); });
+        return it == found.cend() ? nullptr : *it;
+    }
+    [[nodiscard]] Workspace &workspace() const { return *m_stage->window->workspace(); }
+    [[nodiscard]] CanvasViewModel &canvas() const
+    {
+        return *m_stage->window->findChild<CanvasView *>()->viewModel();
+    }
+    [[nodiscard]] QQuickWidget *drawing() const
+    {
+        return m_stage->window->findChild<QQuickWidget *>();
+    }
+
+    void click(const QString &name)
+    {
+        QTRY_VERIFY2_WITH_TIMEOUT(see(name), qPrintable(name), kLong);
+        QVERIFY2(see(name)->visibleRegion().contains(see(name)->rect().center()),
+            qPrintable(name)); // unscrolled
+        QTest::mouseClick(see(name), Qt::LeftButton);
+        ++m_clicks;
+    }
+
+    void clickOnCanvas(const QString &name)
+    {
+        QTRY_VERIFY(drawing()->rootObject()->findChild<QQuickItem *>(name)->isVisible());
+        (void)drawing()->grabFramebuffer(); // lays it out
+        const auto *item = drawing()->rootObject()->findChild<QQuickItem *>(name);
+        QTest::mouseClick(drawing(),
+            Qt::LeftButton,
+            {},
+            item->mapToScene(item->boundingRect().center()).toPoint());
+        ++m_clicks;
+    }
+
+    [[nodiscard]] QPoint pointOn(const QString &path) const
+    {
+        return canvas()
+            .viewport()
+            ->toView(canvas().items()->find(path)->area.topLeft() + QPointF(30, 8))
+            .toPoint();
+    }
+
+    void awaitHealth()
+    {
+        QTRY_VERIFY2_WITH_TIMEOUT(!workspace().live.isRunning()
+                && workspace().monitor.summary().startsWith(u"Everything"),
+            qPrintable(workspace().monitor.summary()),
+            kLong);
+    }
+
+    void awaitReport(const QString &words)
+    {
+        const auto *report = see<RowDetails>(u"drillReport"_s);
+        QVERIFY(report);
+        QTRY_VERIFY_WITH_TIMEOUT(!report->toPlainText().contains(u"report follows"), kLong);
+        CASTELLO_SAYS(report->toPlainText(), words);
+        CASTELLO_SAYS(report->toPlainText(), u"End: everything was up");
+        awaitHealth();
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        applyStyle(*qApp);
+        m_stage.emplace();
+        m_stage->window->begin({});
+        m_stage->window->resize(1440, 900);
+        QVERIFY(test::waitForPanels(m_stage->window.get()));
+        workspace().run.setSpeed(60);
+    }
+
+    void cleanupTestCase()
+    {
+        m_stage->window.reset();
+        test::endLab();
+    }
+
+    void rehearsesTheSample()
+    {
+        click(u"deployButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(see(u"consentGo"_s), kLong);
+        CASTELLO_SAYS(see<QLabel>(u"consentSum"_s)->text(),
+            u"Machines: 6 to create.\nServices: Flux is installed");
+        for (const QLabel *label : see(u"consentDialog"_s)->findChildren<QLabel *>()) {
+            QVERIFY2(!label->text().contains(u"github.com") || label->text().contains(u"stand-in"),
+                qPrintable(label->text()));
+        }
+        click(u"consentGo"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(see(u"runProgress"_s), kLong);
+        QVERIFY(workspace().session.attempt(
+            setGroupCount(workspace().session.castle(), u"groups.worker"_s, 4)));
+        awaitHealth();
+        QVERIFY(m_clicks <= 3);
+    }
+
+    void remembersWhatWasDeployedAndWhen()
+    {
+        const QString folder = workspace().run.journalFolder();
+        QTRY_VERIFY_WITH_TIMEOUT(readDeployedSnapshot(folder), kLong);
+        workspace().session.undoStack()->undo(); // what was edited during the run
+        QVERIFY(std::ranges::contains(
+            *readDeployedSnapshot(folder), workspace().session.text(), &GeneratedFile::content));
+        QVERIFY(readHistory(folder).first().wallTime < QDateTime::currentDateTimeUtc());
+    }
+
+    void showsNothingOfItInANewCastle()
+    {
+        workspace().selection.select(u"groups.worker"_s);
+        m_stage->window->actionRegistry()->action(u"file.new"_s)->trigger();
+        QTRY_VERIFY(canvas().isEmpty() && canvas().viewport()->size().height() > 700);
+        QVERIFY(workspace().selection.paths().isEmpty());
+        QVERIFY(!see(u"runProgress"_s));
+    }
+
+    void deploysAnOwnCastleInItsPlace()
+    {
+        m_clicks = 2; // File, New castle
+        clickOnCanvas(u"smallCluster"_s);
+        for (const char *tile : {"longhorn", "flux", "repository", "ingress", "app"}) {
+            click(u"paletteTile."_s + QLatin1StringView(tile));
+        }
+        QCOMPARE(machinesOf(workspace().session.castle()).size(), 5);
+        QVERIFY(!hasErrors(workspace().session.diagnostics()));
+        click(u"deployButton"_s);
+        click(u"replaceRehearsal"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(workspace().live.isRunning(), kLong);
+        awaitHealth();
+        QVERIFY(m_clicks <= 12);
+    }
+
+    void offersWhatLivesBeforeWhatEdits()
+    {
+        workspace().selection.reveal(u"groups.worker.machines.worker-1"_s);
+        const QPoint at = pointOn(u"groups.worker.machines.worker-1"_s);
+        QContextMenuEvent rightClick(QContextMenuEvent::Mouse, at, drawing()->mapToGlobal(at));
+        QApplication::sendEvent(m_stage->window->findChild<CanvasView *>(), &rightClick);
+        QTRY_VERIFY(QApplication::activePopupWidget());
+        QCOMPARE(
+            QApplication::activePopupWidget()->actions().first()->objectName(), u"cluster.log"_s);
+        QApplication::activePopupWidget()->close();
+    }
+
+    void survivesACrash()
+    {
+        click(u"now.drill.crash"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
+        awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);
+    }
+
+    void survivesAFullDisk()
+    {
+        click(u"now.drill.full-disk"_s);
+        awaitReport(u"Health: named it after"_s);
+    }
+
+    void showsAPowerCutAndLeadsToItsCause()
+    {
+        workspace().selection.reveal(kHost);
+        click(u"now.drill.power-cut"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(canvas().items()->find(kHost)->state, ItemState::Failed, kLong);
+        QVERIFY(!canvas().items()->find(kHost)->capacity.first().isKnown);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            isTrouble(canvas().items()->find(u"components.longhorn"_s)->state), kLong);
+        workspace().selection.reveal(kHost);
+        workspace().selection.clear();
+        QTest::mouseClick(drawing(), Qt::LeftButton, {}, pointOn(kHost));
+        QTRY_VERIFY(see(u"healthDetails"_s));
+        CASTELLO_SAYS(see<RowDetails>(u"healthDetails"_s)->toPlainText(), u"pve");
+        m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
+        awaitReport(u"etcd members: no quorum for"_s);
+        QTRY_COMPARE(canvas().attentionCount(), 0);
+    }
+
+    void keepsItsAddresses()
+    {
+        click(u"now.drill.dhcp"_s);
+        awaitReport(u"came back with theirs, which are static"_s);
+    }
+
+    void destroysWithoutTyping()
+    {
+        click(u"destroyButton"_s);
+        click(u"consentGo"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            workspace().monitor.phase(), CastleMonitor::Phase::NotDeployed, kLong);
+    }
+};
+
+QTEST_MAIN(TestFirstMinute)
+#include "tst_firstminute.moc"

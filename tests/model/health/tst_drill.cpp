@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/health/drill.h"
+#include "tests/support/says.h"
+
+#include <QTest>
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+Vitals sampleAt(std::chrono::seconds time, int members, int pods)
+{
+    return {time,
+        {{Gauge::Kind::Etcd, {}, members, 3}, {Gauge::Kind::Application, u"blog"_s, pods, 2}},
+        {{u"a"_s, u"10.0.0.1"_s}}};
+}
+
+} // namespace
+
+class TestDrill : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void reportsHowLowAndHowLong()
+    {
+        QCOMPARE(drillReport({},
+                     {sampleAt(100s, 3, 2),
+                         sampleAt(110s, 2, 0),
+                         sampleAt(140s, 2, 1),
+                         sampleAt(200s, 3, 2),
+                         sampleAt(240s, 3, 2)},
+                     12s),
+            (QStringList {
+                u"etcd members: quorum held; as few as 2 of 3; 1 min 30 s below full strength."_s,
+                u"blog: did not answer for 30 s; as few as 0 of 2; 1 min 30 s below full strength."_s,
+                u"Health: named it after 12 s."_s,
+                u"End: everything was up 1 min 40 s after the start, by the lab's clock."_s}));
+    }
+
+    void saysWhatDidNotComeBack()
+    {
+        const QString report
+            = drillReport({}, {sampleAt(0s, 3, 2), sampleAt(5s, 1, 2), sampleAt(25s, 1, 2)}, {})
+                  .join(u'\n');
+        CASTELLO_SAYS(report, u"no quorum for 20 s");
+        CASTELLO_SAYS(
+            report, u"blog: not affected.\nHealth: named nothing new.\nEnd: not everything");
+    }
+
+    void namesAddressesThatDependOnDhcp()
+    {
+        Vitals after = sampleAt(60s, 3, 2);
+        after.addresses[u"a"_s] = u"10.0.0.9"_s;
+        after.byDhcp = {u"b"_s};
+        CASTELLO_SAYS(drillReport({Drill::Kind::Dhcp}, {sampleAt(0s, 3, 2), after}, {}).first(),
+            u"theirs: b, a");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDrill)
+#include "tst_drill.moc"

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// What is seen without zooming or scrolling, and that it stays where it is.
+#include "model/edit/newcastle.h"
+#include "qml/theme/theme.h"
+#include "tests/support/canvasstage.h"
+#include "tests/support/sample.h"
+
+#include <QTest>
+
+using namespace castello;
+using namespace castello::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kWorker = u"groups.worker.machines.worker-1"_s;
+
+} // namespace
+
+class TestFirstView : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void enterBeginsAnEmptyCastle()
+    {
+        CanvasStage stage(newCastleText(u"mine"_s));
+        stage.widget.show();
+        stage.widget.rootObject()->forceActiveFocus();
+        QTest::keyClick(&stage.widget, Qt::Key_Return);
+        QCOMPARE(machinesOf(stage.session.castle()).size(), 5);
+        QVERIFY(stage.session.diagnostics().isEmpty());
+    }
+
+    void wrapsInsteadOfShrinking_data()
+    {
+        QTest::addColumn<QSize>("size"); // of the canvas in such a window
+        QTest::addRow("1024x700") << QSize(600, 560);
+        QTest::addRow("1920x1080 at 150") << QSize(780, 560);
+        QTest::addRow("1366x768") << QSize(860, 620);
+    }
+    void wrapsInsteadOfShrinking()
+    {
+        QFETCH(const QSize, size);
+        CanvasStage stage(sampleCastleText(), size);
+        stage.widget.show();
+        QCOMPARE(stage.model.viewport()->zoom(), 1.0);
+        const QRectF view = stage.model.viewport()->visibleArea();
+        QVERIFY(view.contains(stage.model.items()->find(kWorker)->area));
+        for (const CanvasItem &item : stage.model.items()->items()) {
+            QVERIFY2(!item.key.startsWith(u"components.")
+                    || (item.area.left() >= view.left() && item.area.right() <= view.right()),
+                qPrintable(item.key));
+        }
+        for (const QQuickItem *text :
+            stage.itemsThat([](const QQuickItem *it) { return it->inherits("QQuickText"); })) {
+            QVERIFY(QFontInfo(text->property("font").value<QFont>()).pixelSize() >= 11);
+        }
+    }
+
+    void movesNothingUnderThePointer()
+    {
+        CanvasStage stage(sampleCastleText());
+        stage.widget.show();
+        stage.selection.select(u"groups.worker"_s);
+        const QPointF origin = stage.model.viewport()->toView({});
+        for (int more = 0; more < 9; ++more) {
+            stage.model.stepGroup(u"groups.worker"_s, 1);
+            stage.model.update();
+        }
+        stage.widget.resize(1280, 500); // a dock opens
+        QCOMPARE(stage.model.viewport()->toView({}), origin);
+        QCOMPARE(stage.model.viewport()->zoom(), 1.0);
+    }
+
+    void scrollsByTheWheelAndZoomsWithCtrl_data()
+    {
+        QTest::addColumn<bool>("wheelZooms");
+        QTest::addRow("default") << false;
+        QTest::addRow("the other way") << true;
+    }
+    void scrollsByTheWheelAndZoomsWithCtrl()
+    {
+        QFETCH(const bool, wheelZooms);
+        CanvasViewport viewport;
+        viewport.setWheelZooms(wheelZooms);
+        viewport.turnWheel({}, {0, 120}, {}, wheelZooms ? Qt::ControlModifier : Qt::NoModifier);
+        viewport.turnWheel({}, {0, 120}, {}, Qt::ShiftModifier);
+        viewport.turnWheel({}, {0, 8}, {0, 5}, Qt::NoModifier); // a touchpad
+        QCOMPARE(viewport.toView({}), QPointF(60, 65));
+        viewport.turnWheel({}, {0, 120}, {}, wheelZooms ? Qt::NoModifier : Qt::ControlModifier);
+        QVERIFY(viewport.zoom() > 1);
+    }
+
+    void showsTroubleAtEveryZoom_data()
+    {
+        QTest::addColumn<double>("zoom");
+        for (const double zoom : {0.05, 0.3, 0.6, 1.0, 4.0}) {
+            QTest::addRow("%g", zoom) << zoom;
+        }
+    }
+    void showsTroubleAtEveryZoom()
+    {
+        QFETCH(const double, zoom);
+        CanvasStage stage(sampleCastleText());
+        stage.widget.show();
+        stage.model.viewport()->zoomTo(zoom);
+        stage.model.viewport()->centerOn(stage.model.items()->find(kWorker)->area.center());
+        const QRect card(stage.pointOn(kWorker, {}),
+            (stage.model.items()->find(kWorker)->area.size() * zoom).toSize());
+        const auto red = [&] {
+            return pixelsLike(stage.widget.grabFramebuffer(),
+                card.adjusted(-8, -8, 8, 8),
+                Theme::instance()->error());
+        };
+        const int before = red();
+        stage.live.setTroubles({{kWorker, ItemState::Failed}}, 1, stage.session.castle());
+        stage.model.update();
+        QVERIFY(red() > before + 20);
+        QVERIFY(stage.item(u"attention"_s)->isVisible());
+    }
+
+    void drawsIconsWholeWhenZoomedIn()
+    {
+        CanvasStage stage(sampleCastleText());
+        stage.widget.show();
+        stage.model.viewport()->zoomTo(3);
+        const auto areaOfPlus = [&stage] {
+            (void)stage.widget.grabFramebuffer();
+            const QQuickItem *plus = stage.item(u"more.worker"_s);
+            return plus->mapRectToScene(plus->boundingRect());
+        };
+        stage.model.viewport()->centerOn(stage.model.items()->find(kWorker)->area.topRight());
+        const QRect middle = QRect(-4, -4, 8, 8).translated(areaOfPlus().center().toPoint());
+        stage.model.viewport()->panBy(QPoint(600, 400) - middle.center());
+        const QImage image = stage.widget.grabFramebuffer();
+        QVERIFY(pixelsLike(image, {596, 396, 8, 8}, Theme::instance()->surface())
+            < 32); // its strokes cross there
+    }
+
+    void countsAGroupOnEachOfItsHosts()
+    {
+        CanvasStage stage(sampleCastleText());
+        QVERIFY(stage.session.attempt(addFromPalette(stage.session.castle(), PaletteKind::Host)));
+        QVERIFY(stage.session.change({u"Move"_s, {{kWorker + u".host"_s, u"home/pve2"_s}}}));
+        stage.model.update();
+        QStringList counts;
+        for (const CanvasItem &item : stage.model.items()->items()) {
+            counts += item.path == u"groups.worker" ? item.lines : QStringList();
+        }
+        QCOMPARE(counts, (QStringList {u"2 of 3"_s, u"1 of 3"_s}));
+    }
+};
+
+QTEST_MAIN(TestFirstView)
+#include "tst_firstview.moc"
