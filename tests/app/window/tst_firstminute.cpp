@@ -187,6 +187,9 @@ private Q_SLOTS:
         click(u"now.drill.crash"_s);
         QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
         awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);
+        const CanvasItemsModel *items = canvas().items();
+        QTRY_COMPARE_WITH_TIMEOUT(
+            items->find(workspace().selection.current())->state, ItemState::Running, kLong);
     }
 
     void survivesAFullDisk()
