@@ -79,7 +79,7 @@ class RealWindow(unittest.TestCase):
     def test_7_deploys(self):
         self.screen.click("Deploy")
         self.screen.click("Deploy", where="dialog “Deploy castle?")
-        self.wait_for_end("castle is deployed: 6 machines")
+        self.wait_for_end("castle is deployed: all 6 machines")
         self.wait_for_machines(6)
 
     def test_8_adds_a_worker(self):
@@ -88,7 +88,7 @@ class RealWindow(unittest.TestCase):
         self.screen.focus("castle.* Castello")
         self.screen.press("F9")
         self.screen.click("Deploy", where="dialog “Deploy castle?")
-        self.wait_for_end("castle is deployed: 7 machines")
+        self.wait_for_end("castle is deployed: all 7 machines")
         self.wait_for_machines(7)
 
     def test_9_destroys(self):

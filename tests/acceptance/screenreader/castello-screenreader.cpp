@@ -315,7 +315,7 @@ void ScreenReader::deploysAndHearsHowItEnds()
     (void)seen(u"Deploying %1…"_s.arg(m_castle.name), {});
     check();
     const auto count = machinesOf(m_castle).size();
-    const QString end = u"%1 is deployed: %2 machines are ready.*"_s;
+    const QString end = u"%1 is deployed: all %2 machines are ready.*"_s;
     const auto told = m_bus.find(end.arg(m_castle.name).arg(count), {}, std::chrono::minutes(3));
     QVERIFY(told);
     check();
