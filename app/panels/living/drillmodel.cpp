@@ -78,7 +78,8 @@ void CourseDelegate::paint(
     const QRect area = option.rect.adjusted(4, 3, -4, -3);
     const QList<Vitals> &samples = m_model->samples();
     const auto xOf = [&](const Vitals &it) {
-        return area.left() + int(area.width() * (it.time - samples.first().time) / m_model->span());
+        return area.left()
+            + int(area.width() * (it.time - samples.first().time) / m_model->scale());
     };
     painter->fillRect(area, theme.raised());
     for (qsizetype at = 0; at + 1 < samples.size(); ++at) {

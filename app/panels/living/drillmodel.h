@@ -23,7 +23,10 @@ public:
     void add(const Vitals &sample);
     [[nodiscard]] const QList<Vitals> &samples() const { return m_samples; }
     [[nodiscard]] std::chrono::milliseconds elapsed() const;
-    [[nodiscard]] std::chrono::milliseconds span() const { return std::max(elapsed(), m_expected); }
+    [[nodiscard]] std::chrono::milliseconds scale() const
+    {
+        return std::max(elapsed(), m_expected);
+    }
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
