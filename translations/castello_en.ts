@@ -465,6 +465,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Not watched while the castle has errors.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1 (lab time)</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ChannelSocket</name>
@@ -1163,15 +1167,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drills</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The lab breaks something and repairs it after a while. Nothing real is touched.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>They run in the lab only: choose it as the provider, and deploy there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drills</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1224,6 +1228,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Message</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lab time</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3188,6 +3196,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Pr&amp;ovider</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>New</source>
+        <comment>castle</comment>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::MainWindow</name>
@@ -4926,11 +4939,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 · %2×</source>
-        <comment>steps and times · how fast the lab goes</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Pa&amp;use</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4952,6 +4960,11 @@ After: %2</source>
     </message>
     <message>
         <source>Pausing: running steps are finishing…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · lab time, %2× faster</source>
+        <comment>steps and times · how fast the lab goes</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9174,10 +9187,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>inside the cluster</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 cannot be read; items are placed anew</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9382,7 +9391,7 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>restore etcd after more than half of the control planes were lost</source>
+        <source>restore etcd after half or more of the control planes were lost</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12309,11 +12318,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>not affected.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12632,6 +12636,14 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>A drill in the lab: every host reboots, which gives machines without a static address a new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no host name: internal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Small cluster</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12988,15 +13000,15 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drills</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Open or fold the &amp;bottom panels</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Folds the panels below the canvas to their tabs, or opens them again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drills</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -467,6 +467,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Not watched while the castle has errors.</source>
         <translation>Non sorvegliato finché il castello contiene errori.</translation>
     </message>
+    <message>
+        <source>%1 (lab time)</source>
+        <translation>%1 (ora del lab)</translation>
+    </message>
 </context>
 <context>
     <name>castello::ChannelSocket</name>
@@ -1165,16 +1169,16 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>L&apos;esercitazione non è stata eseguita</translation>
     </message>
     <message>
-        <source>Drills</source>
-        <translation>Esercitazioni</translation>
-    </message>
-    <message>
         <source>The lab breaks something and repairs it after a while. Nothing real is touched.</source>
         <translation>Il lab guasta qualcosa e dopo un po&apos; lo ripara. Nulla di reale viene toccato.</translation>
     </message>
     <message>
         <source>They run in the lab only: choose it as the provider, and deploy there.</source>
         <translation>Si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
+    </message>
+    <message>
+        <source>Failure drills</source>
+        <translation>Prove di guasto</translation>
     </message>
 </context>
 <context>
@@ -1227,6 +1231,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Message</source>
         <translation>Messaggio</translation>
+    </message>
+    <message>
+        <source>Lab time</source>
+        <translation>Ora del lab</translation>
     </message>
 </context>
 <context>
@@ -3192,6 +3200,11 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Pr&amp;ovider</source>
         <translation>Pr&amp;ovider</translation>
     </message>
+    <message>
+        <source>New</source>
+        <comment>castle</comment>
+        <translation>Nuovo</translation>
+    </message>
 </context>
 <context>
     <name>castello::MainWindow</name>
@@ -4933,11 +4946,6 @@ Dopo: %2</translation>
         <translation>Rip&amp;rova…</translation>
     </message>
     <message>
-        <source>%1 · %2×</source>
-        <comment>steps and times · how fast the lab goes</comment>
-        <translation>%1 · %2×</translation>
-    </message>
-    <message>
         <source>Pa&amp;use</source>
         <translation>&amp;Sospendi</translation>
     </message>
@@ -4960,6 +4968,11 @@ Dopo: %2</translation>
     <message>
         <source>Pausing: running steps are finishing…</source>
         <translation>Sospensione: completamento dei passi in corso…</translation>
+    </message>
+    <message>
+        <source>%1 · lab time, %2× faster</source>
+        <comment>steps and times · how fast the lab goes</comment>
+        <translation>%1 · tempo del lab, %2× più veloce</translation>
     </message>
 </context>
 <context>
@@ -9182,10 +9195,6 @@ Dopo: %2</translation>
         <translation>infrastruttura</translation>
     </message>
     <message>
-        <source>inside the cluster</source>
-        <translation>dentro il cluster</translation>
-    </message>
-    <message>
         <source>%1 cannot be read; items are placed anew</source>
         <translation>%1 non si può leggere; gli elementi vengono disposti da capo</translation>
     </message>
@@ -9391,8 +9400,8 @@ Dopo: %2</translation>
         <translation>salva uno snapshot di etcd accanto al castello, cifrato per i suoi operatori</translation>
     </message>
     <message>
-        <source>restore etcd after more than half of the control planes were lost</source>
-        <translation>ripristina etcd dopo la perdita di più della metà dei control plane</translation>
+        <source>restore etcd after half or more of the control planes were lost</source>
+        <translation>ripristina etcd dopo la perdita di almeno la metà dei control plane</translation>
     </message>
     <message>
         <source>list the Talos images that lie on the castle&apos;s storages</source>
@@ -12326,11 +12335,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>C&amp;luster</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation>%1 s</translation>
-    </message>
-    <message>
         <source>not affected.</source>
         <translation>nessun effetto.</translation>
     </message>
@@ -12650,6 +12654,14 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>A drill in the lab: every host reboots, which gives machines without a static address a new one</source>
         <translation>Un&apos;esercitazione nel lab: ogni host si riavvia, e le macchine senza indirizzo statico ne ricevono uno nuovo</translation>
+    </message>
+    <message>
+        <source>no host name: internal</source>
+        <translation>senza nome host: interna</translation>
+    </message>
+    <message>
+        <source>Small cluster</source>
+        <translation>Piccolo cluster</translation>
     </message>
 </context>
 <context>
@@ -13005,16 +13017,16 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Utilizzo</translation>
     </message>
     <message>
-        <source>Drills</source>
-        <translation>Esercitazioni</translation>
-    </message>
-    <message>
         <source>Open or fold the &amp;bottom panels</source>
         <translation>Apri o ripiega i pannelli in &amp;basso</translation>
     </message>
     <message>
         <source>Folds the panels below the canvas to their tabs, or opens them again</source>
         <translation>Ripiega sulle loro schede i pannelli sotto il canvas, o li riapre</translation>
+    </message>
+    <message>
+        <source>Failure drills</source>
+        <translation>Prove di guasto</translation>
     </message>
 </context>
 <context>

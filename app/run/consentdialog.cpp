@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/consentdialog.h"
 
-#include "app/widgets/duration.h"
+#include "model/base/duration.h"
 #include "model/plan/plansummary.h"
 #include "model/plan/plantime.h"
 #include "model/providers/providerkind.h"

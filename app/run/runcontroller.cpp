@@ -23,10 +23,7 @@ RunController::RunController(DocumentSession *session, LiveState *live, QObject 
     connect(&d->codes, &CodePrompt::asked, this, &RunController::codeWanted);
     connect(&d->codes, &CodePrompt::withdrawn, this, &RunController::codeNotWanted);
     connect(&d->quietLook, &QuietLook::due, this, [this] {
-        // Talos may be ready after Kubernetes says so, and the watch tells nothing of that.
-        const auto &view = d->live->world();
-        const bool isKnown = d->isWatched && view && isFresh(*view)
-            && std::ranges::all_of(view->world.machines, &ObservedMachine::isReady);
+        const bool isKnown = d->isWatched && d->live->world() && isFresh(*d->live->world());
         if (d->activity == Activity::Idle && !isKnown) {
             d->look(d->live->world());
         }

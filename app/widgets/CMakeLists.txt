@@ -4,7 +4,6 @@ target_sources(castello_window PRIVATE
     browser.cpp
     codehighlighter.cpp
     confirmation.cpp
-    duration.cpp
     emptypage.cpp
     focus.cpp
     noticebar.cpp

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/desktopnotifier.h"
 
+#include "app/window/runnotice.h"
+#include "app/workspace.h"
+
 #include <QGuiApplication>
 #include <QSystemTrayIcon>
 #include <QWidget>
@@ -20,6 +23,19 @@ DesktopNotifier::DesktopNotifier(QWidget *window)
     : QObject(window)
     , m_window(window)
 { }
+
+void DesktopNotifier::follow(Workspace *workspace, const RunNotice *runs)
+{
+    connect(runs, &RunNotice::told, this, [this, workspace](const QString &text, bool hasFailed) {
+        notify(workspace->session.title(), text, hasFailed, u"run"_s);
+    });
+    connect(&workspace->monitor, &CastleMonitor::attentionChanged, this, [this, workspace](int before) {
+        const int now = workspace->monitor.health()->attentionCount();
+        if (now > before || now == 0) {
+            notify(workspace->session.title(), workspace->monitor.summary(), now > 0, u"health"_s);
+        }
+    });
+}
 
 void DesktopNotifier::notify(
     const QString &title, const QString &text, bool isTrouble, const QString &panel)

@@ -9,6 +9,9 @@ class QWidget;
 
 namespace castello {
 
+class RunNotice;
+struct Workspace;
+
 /// Tells the desktop what a person would miss while the window is behind others: on Linux by
 /// org.freedesktop.Notifications, elsewhere by an icon in the tray. Each takes the place of the one
 /// before.
@@ -18,7 +21,9 @@ class DesktopNotifier : public QObject
 public:
     explicit DesktopNotifier(QWidget *window);
 
-    /// Nothing while the window is in front. `panel` is what a click on it leads to.
+    /// From now on tells of the end of runs, of new trouble and of its end.
+void follow(Workspace *workspace, const RunNotice *runs);
+/// Nothing while the window is in front. `panel` is what a click on it leads to.
     void notify(const QString &title, const QString &text, bool isTrouble, const QString &panel);
 
 Q_SIGNALS:

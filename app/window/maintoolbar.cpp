@@ -34,7 +34,8 @@ MainToolBar::MainToolBar(Workspace *workspace, const ActionRegistry *actions, QW
     setMovable(false);
     setContextMenuPolicy(Qt::PreventContextMenu);
     setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    addButton(u"edit.undo"_s, u"undo"_s, u"undoButton"_s)
+    addButton(u"file.new"_s, u"new"_s, u"newButton"_s)->defaultAction()->setIconText(tr("New", "castle"));
+ addButton(u"edit.undo"_s, u"undo"_s, u"undoButton"_s)
         ->setToolButtonStyle(Qt::ToolButtonIconOnly); // their names would push the others about
     addButton(u"edit.redo"_s, u"redo"_s, u"redoButton"_s)
         ->setToolButtonStyle(Qt::ToolButtonIconOnly);

@@ -216,7 +216,8 @@ void MainWindow::makeShell()
     m_toolBar = new MainToolBar(&m_workspace, &m_actions, this);
     addToolBar(m_toolBar);
     auto *status = new StatusLine(&m_workspace, this);
-    setStatusBar(status);
+    status->offer(m_actions.action(u"view.commandPalette"_s));
+ setStatusBar(status);
     const auto *panels
         = new PanelCommands(m_workbench, {status, m_toolBar, m_messages}, &m_actions);
     makeMenus(menuBar(), m_actions, m_settings, m_files, *panels);
@@ -295,22 +296,7 @@ void MainWindow::connectParts()
 
     auto *desktop = new DesktopNotifier(this);
     connect(desktop, &DesktopNotifier::panelWanted, this, showPanel);
-    connect(
-        notice, &RunNotice::told, desktop, [this, desktop](const QString &text, bool hasFailed) {
-            desktop->notify(m_workspace.session.title(), text, hasFailed, u"run"_s);
-        });
-    connect(&m_workspace.monitor,
-        &CastleMonitor::attentionChanged,
-        desktop,
-        [this, desktop](int before) {
-            const int now = m_workspace.monitor.health()->attentionCount();
-            if (now > before || now == 0) {
-                desktop->notify(m_workspace.session.title(),
-                    m_workspace.monitor.summary(),
-                    now > 0,
-                    u"health"_s);
-            }
-        });
+    desktop->follow(&m_workspace, notice);
 }
 
 void MainWindow::begin(const QString &file)

@@ -6,6 +6,7 @@
 #include "app/widgets/style/icons.h"
 
 #include <QAccessible>
+#include <QAction>
 #include <QLabel>
 #include <QPushButton>
 #include <QTextDocument>
@@ -71,6 +72,22 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     showPlan();
     showHealth();
     showProblems();
+}
+
+void StatusLine::offer(QAction *command)
+{
+    auto *link = new QPushButton(this);
+    link->setObjectName(u"commandsLink"_s);
+    link->setProperty("role", u"link"_s);
+    link->setFocusPolicy(Qt::NoFocus); // it tells the keyboard's way
+    const auto follow = [link, command] {
+        link->setText(u"%1  %2"_s.arg(command->iconText(), command->shortcut().toString(QKeySequence::NativeText)));
+        link->setToolTip(command->toolTip());
+    };
+    follow();
+    connect(command, &QAction::changed, link, follow);
+    connect(link, &QPushButton::clicked, command, &QAction::trigger);
+    insertPermanentWidget(3, link); // behind the three labels
 }
 
 void StatusLine::showWorld()

@@ -20,6 +20,9 @@ public:
     /// `workspace` must outlive it.
     explicit StatusLine(Workspace *workspace, QWidget *parent = nullptr);
 
+/// Shows this command with its shortcut, for whoever does not know it yet.
+ void offer(QAction *command);
+
 Q_SIGNALS:
     void problemsClicked();
     void healthClicked();

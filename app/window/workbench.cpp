@@ -149,7 +149,7 @@ void Workbench::addPanels(Workspace *workspace)
     hideTitle(addPanel(u"events"_s, tr("Events"), maker<EventsPanel>(workspace)));
     hideTitle(addPanel(u"logs"_s, tr("Logs"), maker<LogsPanel>(workspace)));
     hideTitle(addPanel(u"usage"_s, tr("Usage"), maker<UsagePanel>(workspace)));
-    hideTitle(addPanel(u"drills"_s, tr("Drills"), maker<DrillPanel>(workspace)));
+    hideTitle(addPanel(u"drills"_s, tr("Failure drills"), maker<DrillPanel>(workspace)));
 }
 
 void Workbench::connectPalette(PalettePanel *palette)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     diagnostic.cpp
+    duration.cpp
     error.cpp
     shellword.cpp
     units.cpp

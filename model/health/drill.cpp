@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/health/drill.h"
 
+#include "model/base/duration.h"
 #include "model/base/text.h"
 
 #include <QJsonArray>
@@ -11,16 +12,6 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString spanText(std::chrono::milliseconds span)
-{
-    const qint64 seconds = std::chrono::round<std::chrono::seconds>(span).count();
-    if (seconds > 0 && seconds % 60 == 0) {
-        return Text::tr("%1 min").arg(seconds / 60);
-    }
-    return seconds < 60 ? Text::tr("%1 s", "seconds").arg(seconds)
-                        : Text::tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60);
-}
 
 /// A sample stands for the time until the next one.
 QString courseOf(const QList<Vitals> &samples, qsizetype which)
@@ -41,13 +32,13 @@ QString courseOf(const QList<Vitals> &samples, qsizetype which)
     const QString low = Text::tr("as few as %1 of %2; %3 below full strength.")
                             .arg(lowest.up)
                             .arg(lowest.wanted)
-                            .arg(spanText(reduced));
+                            .arg(durationText(reduced));
     const QString verdict = lowest.kind == Gauge::Kind::Etcd
         ? (lowest.isServing() ? Text::tr("quorum held")
-                              : Text::tr("no quorum for %1").arg(spanText(down)))
+                              : Text::tr("no quorum for %1").arg(durationText(down)))
         : lowest.kind == Gauge::Kind::Application
         ? (lowest.isServing() ? Text::tr("answered throughout")
-                              : Text::tr("did not answer for %1").arg(spanText(down)))
+                              : Text::tr("did not answer for %1").arg(durationText(down)))
         : QString();
     return verdict.isEmpty() ? low : verdict + u"; "_s + low;
 }
@@ -121,12 +112,12 @@ QString titleOf(const Drill &drill)
 {
     switch (drill.kind) {
     case Drill::Kind::PowerCut:
-        return Text::tr("%1 without power for %2").arg(drill.target, spanText(drill.duration));
+        return Text::tr("%1 without power for %2").arg(drill.target, durationText(drill.duration));
     case Drill::Kind::Crash:
-        return Text::tr("%1 crashed and off for %2").arg(drill.target, spanText(drill.duration));
+        return Text::tr("%1 crashed and off for %2").arg(drill.target, durationText(drill.duration));
     case Drill::Kind::FullDisk:
         return Text::tr("The system disk of %1 full for %2")
-            .arg(drill.target, spanText(drill.duration));
+            .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::Dhcp:
         break;
     }
@@ -144,13 +135,13 @@ QStringList drillReport(const Drill &drill,
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
     }
-    lines << (named ? Text::tr("Health: named it after %1.").arg(spanText(*named))
+    lines << (named ? Text::tr("Health: named it after %1.").arg(durationText(*named))
                     : Text::tr("Health: named nothing new."));
     auto end = samples.crbegin();
     while (end->isWhole() && end + 1 != samples.crend() && (end + 1)->isWhole()) {
         ++end;
     }
-    const QString whole = spanText(end->time - samples.first().time);
+    const QString whole = durationText(end->time - samples.first().time);
     return lines << (samples.last().isWhole()
                    ? Text::tr("End: everything was up %1 after the start, by the lab's clock.")
                    : Text::tr("End: not everything was up %1 after the start; see Health."))

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/history/historymodel.h"
 
-#include "app/widgets/duration.h"
+#include "model/base/duration.h"
 
 #include <QLocale>
 

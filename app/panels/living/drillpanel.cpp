@@ -141,7 +141,7 @@ void DrillPanel::forget()
 {
     m_job.abandon();
     m_model->clear();
-    m_report->tell(tr("Drills"),
+    m_report->tell(tr("Failure drills"),
         {m_workspace->run.place() == Place::Lab
                 ? tr("The lab breaks something and repairs it after a while. Nothing real is "
                      "touched.")

@@ -69,7 +69,7 @@ void EventsPanel::showChosen()
     setShown(m_details, row >= 0, m_table);
     if (row >= 0) {
         const CastleEvent &event = monitor().events()->at(row);
-        const QString time = QLocale().toString(event.time.toLocalTime(), QLocale::ShortFormat);
+        const QString time = monitor().timeText(event.time);
         m_details->tell(QStringList {event.subject, stableName(event.source), time}.join(u" · "_s),
             {event.reason + u": "_s + messageOf(event)});
     }

@@ -31,6 +31,7 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
           {QString(), u"Deployment"_s, toText(HealthState::Progressing), u"00 h 00 min"_s}))
     , m_details(new RowDetails(u"healthDetails"_s, tr("Cause, consequence and remedy")))
 {
+    m_table->setTextElideMode(Qt::ElideMiddle); // names differ at their ends
     m_summary->setObjectName(u"healthSummary"_s);
     m_summary->setTextFormat(Qt::PlainText);
     m_summary->setProperty("role", u"title"_s);
@@ -120,7 +121,7 @@ void HealthPanel::showSubject()
     const QString state = item->reason.isEmpty()
         ? toText(item->state)
         : u"%1 (%2)"_s.arg(toText(item->state), item->reason);
-    const QString time = QLocale().toString(item->since.toLocalTime(), QLocale::ShortFormat);
+    const QString time = monitor().timeText(item->since);
     m_details->tell(u"%1 %2: %3"_s.arg(kindText(*item), item->name, state),
         explanationOf(*item)
             << (item->isSinceExact ? tr("Since: %1") : tr("First seen: %1")).arg(time));

@@ -49,7 +49,7 @@ void paintTexts(QPainter *painter, QRect line, const QModelIndex &index)
         painter->setPen(color);
         painter->drawText(line,
             Qt::AlignVCenter | Qt::AlignLeft,
-            metrics.elidedText(text, Qt::ElideRight, line.width()));
+            metrics.elidedText(text, Qt::ElideMiddle, line.width()));
         line.setLeft(line.left() + metrics.horizontalAdvance(text) + Theme::instance()->gap());
     };
     paintText(index.data().toString(), palette.text);

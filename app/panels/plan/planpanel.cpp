@@ -4,7 +4,7 @@
 
 #include "app/panels/plan/plandelegate.h"
 #include "app/panels/plan/planmodel.h"
-#include "app/widgets/duration.h"
+#include "model/base/duration.h"
 #include "app/widgets/elidedlabel.h"
 #include "app/widgets/emptypage.h"
 #include "app/widgets/focus.h"

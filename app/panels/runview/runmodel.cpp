@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/runview/runmodel.h"
 
-#include "app/widgets/duration.h"
+#include "model/base/duration.h"
 
 #include <algorithm>
 

@@ -4,11 +4,11 @@
 
 #include "app/panels/runview/runmodel.h"
 #include "app/panels/runview/runtree.h"
-#include "app/widgets/duration.h"
 #include "app/widgets/elidedlabel.h"
 #include "app/widgets/emptypage.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/noticebar.h"
+#include "model/base/duration.h"
 #include "qml/theme/theme.h"
 
 #include <QLabel>
@@ -47,7 +47,9 @@ RunPanel::RunPanel(Workspace *workspace, QWidget *parent)
     column->setSpacing(0);
     column->addWidget(makeBar());
     column->addWidget(makeReport());
-    column->addWidget(makeSteps(), 1);
+    auto *steps = new QVBoxLayout; // asks for their least height, which they themselves do not
+    steps->addWidget(makeSteps());
+    column->addLayout(steps, 1);
     auto *scroll = new QScrollArea; // a long report is read to its end
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -263,7 +265,7 @@ void RunPanel::showProgress()
                   .arg(steps, durationText(now), durationText(left))
             : tr("%1 · %2", "steps · elapsed").arg(steps, durationText(now)));
     if (const double factor = m_workspace->run.clockFactor(); factor > 1) {
-        m_time->setText(tr("%1 · %2×", "steps and times · how fast the lab goes")
+        m_time->setText(tr("%1 · lab time, %2× faster", "steps and times · how fast the lab goes")
                 .arg(m_time->text())
                 .arg(factor));
         m_time->setToolTip(

@@ -4,7 +4,7 @@
 
 #include "app/panels/runview/rundelegate.h"
 #include "app/panels/runview/runmodel.h"
-#include "app/widgets/duration.h"
+#include "model/base/duration.h"
 #include "qml/theme/theme.h"
 
 #include <QHeaderView>

@@ -6,6 +6,8 @@
 #include "model/edit/itempath.h"
 #include "qml/workspace/selection.h"
 
+#include <QLocale>
+
 namespace castello {
 
 /// Used in the engine's thread only, where the lookout also ends: it is the watch's.
@@ -122,6 +124,12 @@ QString CastleMonitor::summary() const
     return m_summary;
 }
 
+QString CastleMonitor::timeText(const QDateTime &time) const
+{
+    const QString text = QLocale().toString(time.toLocalTime(), QLocale::ShortFormat);
+    return m_run->clockFactor() > 1 ? tr("%1 (lab time)").arg(text) : text;
+}
+
 std::optional<HealthItem> CastleMonitor::subject() const
 {
     const int row = m_health.rowOf(m_subject);
@@ -188,7 +196,8 @@ void CastleMonitor::take(const HealthNews &news)
     const bool isFirst = m_phase != Phase::Watching;
     if (isFirst) {
         m_health.reset(news.changes.changed, news.report.time);
-        m_events.reset(news.events);
+        m_events.setLabTime(m_run->clockFactor() > 1);
+ m_events.reset(news.events);
     } else {
         const bool isNewsToDraw
             = std::ranges::any_of(news.changes.changed, [this](const HealthItem &item) {
@@ -197,7 +206,7 @@ void CastleMonitor::take(const HealthNews &news)
               });
         m_health.apply(news.changes, news.report.time);
         m_events.add(news.events);
-        if ((isNewsToDraw || news.haveVmsChanged) && !news.isRefused) {
+        if ((isNewsToDraw || news.haveVmsChanged || isWorldBehind()) && !news.isRefused) {
             m_run->refresh();
         }
     }
@@ -217,6 +226,19 @@ void CastleMonitor::take(const HealthNews &news)
     if (m_health.attentionCount() != attention) {
         Q_EMIT attentionChanged(attention);
     }
+}
+
+// Talos may be ready after Kubernetes says so, which the watch does not see as a change.
+bool CastleMonitor::isWorldBehind() const
+{
+    const std::optional<WorldView> &view = m_live->world();
+    const auto isBehind = [this](const Machine &machine) {
+        const int row = m_health.rowOf(HealthItem {HealthKind::Machine, machine.name}.id());
+        return row >= 0 && m_health.items().at(row).state == HealthState::Healthy
+            && m_live->stateOf(machine.id) == ItemState::Starting;
+    };
+    return view && !std::ranges::all_of(view->world.machines, &ObservedMachine::isReady)
+        && std::ranges::any_of(machinesOf(m_castle), isBehind);
 }
 
 void CastleMonitor::followWorld()

@@ -32,7 +32,9 @@ public:
     [[nodiscard]] Phase phase() const { return m_phase; }
     /// Translated: how the castle is, or why that is not known.
     [[nodiscard]] QString summary() const;
-    [[nodiscard]] HealthModel *health() { return &m_health; }
+    /// Translated; says so where the clock is the lab's, which runs ahead.
+[[nodiscard]] QString timeText(const QDateTime &time) const;
+[[nodiscard]] HealthModel *health() { return &m_health; }
     [[nodiscard]] EventsModel *events() { return &m_events; }
     [[nodiscard]] const UsageHistory &usage() const { return m_usage; }
 
@@ -64,7 +66,8 @@ Q_SIGNALS:
     void attentionChanged(int before); ///< another number of items needs it
 
 private:
-    void followWorld();
+    [[nodiscard]] bool isWorldBehind() const;
+ void followWorld();
     void followLook(const std::optional<Error> &trouble);
     void followSelection();
     void begin();

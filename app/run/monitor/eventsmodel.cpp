@@ -89,8 +89,14 @@ QVariant EventsModel::data(const QModelIndex &index, int role) const
 QVariant EventsModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-        ? QStringList {tr("Time"), tr("Object"), tr("Reason"), tr("Message")}.value(section)
+        ? QStringList {m_isLabTime ? tr("Lab time") : tr("Time"), tr("Object"), tr("Reason"), tr("Message")}.value(section)
         : QVariant();
+}
+
+void EventsModel::setLabTime(bool isLabTime)
+{
+    m_isLabTime = isLabTime;
+    Q_EMIT headerDataChanged(Qt::Horizontal, 0, 0);
 }
 
 QString weekTimeText(const QDateTime &time)

@@ -21,6 +21,7 @@ public:
 
     /// Both take them oldest first.
     void reset(const QList<CastleEvent> &events);
+    void setLabTime(bool isLabTime); ///< for the header
     void add(const QList<CastleEvent> &events);
 
     [[nodiscard]] const CastleEvent &at(int row) const { return m_events.at(row); }
@@ -36,6 +37,7 @@ private:
 
     QList<CastleEvent> m_events;
     QSet<QString> m_ids;
+    bool m_isLabTime = false;
 };
 
 /// Weekday and local time: enough within a week.

@@ -72,7 +72,7 @@ void CommandModel::search(const QString &typed)
         }
     }
     std::ranges::stable_sort(hits, [](const Hit &a, const Hit &b) {
-        return std::pair(-a.score, a.age) < std::pair(-b.score, b.age);
+        return std::tuple(-a.score, !a.action->isEnabled(), a.age) < std::tuple(-b.score, !b.action->isEnabled(), b.age);
     });
     m_isFirstMeant = !hits.isEmpty() && hits.first().score != kNotMeant;
     beginResetModel();

@@ -224,7 +224,7 @@ QList<Workload> workloadsOf(const Castle &castle, const Scene &scene)
         return !host.isEmpty() && scene.find(ingress) ? ingress : network;
     };
     const auto reach = [](const QString &host) {
-        return host.isEmpty() ? Text::tr("inside the cluster") : host;
+        return host.isEmpty() ? Text::tr("no host name: internal") : host;
     };
     QList<Workload> all;
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {

@@ -326,7 +326,7 @@ void ScreenReader::deploysAndHearsHowItEnds()
     check();
     for (const auto &[panel, sign] : {std::pair(u"Logs"_s, u"Pause"_s),
              {u"Usage"_s, u"Usage over time*"_s},
-             {u"Drills"_s, u"Start the drill"_s}}) {
+             {u"Failure drills"_s, u"Start the drill"_s}}) {
         press(panel, u"page tab"_s);
         (void)seen(sign, {});
         check();

@@ -6,6 +6,7 @@ castello_add_test(tst_importcommand LINK castello_window)
 castello_add_test(tst_keyboard LINK castello_window Qt6::QuickWidgets)
 castello_add_test(tst_mainwindow LINK castello_window)
 castello_add_test(tst_notices LINK castello_window)
+castello_add_test(tst_smallcomforts LINK castello_window)
 castello_add_test(tst_workbench LINK castello_window)
 foreach(name tst_firstminute tst_livingwindow tst_runends tst_revealedsecrets tst_snapshotcommand) # with labs of their own
     castello_add_test(${name} LINK castello_window)

@@ -182,8 +182,8 @@ private Q_SLOTS:
         QApplication::activePopupWidget()->close();
     }
 
-    void survivesACrash()
-    {
+    void survivesACrash() {
+ workspace().run.setActive(false); // as behind another window, where only the watch looks
         click(u"now.drill.crash"_s);
         QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
         awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void servicesFollowFlux();
     void isReadyWhenItsStepsAreDone();
     void isGoneUntilTheRunEnds();
+    void servicesGoWithTheLastMachine();
     void whatIsReplacedIsNotGone();
     void anOutdatedPlanMarksNothing();
     void aNewPlanForgetsTheLastRun();
@@ -214,6 +215,24 @@ void TestLiveState::isGoneUntilTheRunEnds()
     QCOMPARE(live.stateOf(kWorker), ItemState::Gone);
     live.endRun();
     QCOMPARE(live.stateOf(kWorker), ItemState::Drawn);
+}
+
+void TestLiveState::servicesGoWithTheLastMachine()
+{
+    WorldView view = worldWith(true, true);
+    view.world.gitOps.emplace().kustomizations = {{u"app-blog"_s, true, {}}};
+    Plan plan = planWith(Action::Delete);
+    plan.purpose = Plan::Purpose::Destroy;
+    plan.steps[1].kind = StepKind::DestroyVm;
+    LiveState live;
+    live.setWorld(view);
+    live.setPlan(plan);
+    live.beginRun();
+    QCOMPARE(live.stateOfService(u"apps.blog"_s), ItemState::Leaving);
+    for (const Step &step : std::as_const(plan.steps)) {
+        live.handle({step.id, StepState::Succeeded, {}, {}, {}});
+    }
+    QCOMPARE(live.stateOfService(u"apps.blog"_s), ItemState::Gone);
 }
 
 void TestLiveState::whatIsReplacedIsNotGone()

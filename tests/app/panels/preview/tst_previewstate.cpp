@@ -40,7 +40,8 @@ private Q_SLOTS:
     void init();
     void comparesWithTheDisk();
     void callsTheCastleDocumentAsItsFile();
-    void neverReadsEncryptedFiles();
+    void doesNotDenyADeployThatWasDestroyed();
+ void neverReadsEncryptedFiles();
     void comparesWithTheLastDeploy();
     void takesADamagedSnapshotForNone();
     void marksLinesThatTheDeployBrings();
@@ -79,6 +80,13 @@ void TestPreviewState::comparesWithTheDisk()
     QCOMPARE(content.marks.size(), 1);
     QCOMPARE(content.marks.first().kind, CodeMark::Kind::Removed);
     QCOMPARE(content.text.mid(content.marks.first().start, 6), u"-more:"_s);
+}
+
+void TestPreviewState::doesNotDenyADeployThatWasDestroyed()
+{
+    const PreviewState state = makePreviewState(m_input); // a destroy leaves no snapshot
+    const QString note = contentOf(m_input, state, kLonghornFile, FileView::DeployDifference).note;
+    QVERIFY2(note.contains(u"is there to compare with"), qPrintable(note));
 }
 
 void TestPreviewState::neverReadsEncryptedFiles()

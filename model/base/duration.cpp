@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "app/widgets/duration.h"
+#include "model/base/duration.h"
 
 #include "model/base/text.h"
 

@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// What a walk through the window stumbles over: things cut off, moved or left unsaid.
+#include "app/panels/canvas/canvasview.h"
+#include "app/panels/inspector/inspectorfacts.h"
+#include "app/widgets/codeview.h"
+#include "app/widgets/findbar.h"
+#include "app/widgets/messagearea.h"
+#include "app/widgets/style/appstyle.h"
+#include "app/window/commandpalette/commandmodel.h"
+#include "app/window/commandpalette/commandpalette.h"
+#include "app/window/commandpalette/findables.h"
+#include "model/plan/planner.h"
+#include "tests/support/madeupnews.h"
+#include "tests/support/panels.h"
+#include "tests/support/sample.h"
+#include "tests/support/says.h"
+#include "tests/support/windowstage.h"
+
+#include <QApplication>
+#include <QDockWidget>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+
+class TestSmallComforts : public QObject
+{
+    Q_OBJECT
+    std::optional<test::WindowStage> m_stage;
+
+    template <class T = QWidget>
+    [[nodiscard]] T *find(const QString &name = {}) const
+    {
+        return m_stage->window->findChild<T *>(name);
+    }
+    [[nodiscard]] Workspace &workspace() const { return *m_stage->window->workspace(); }
+    [[nodiscard]] QAction *command(const QString &id) const
+    {
+        return m_stage->window->actionRegistry()->action(id);
+    }
+    [[nodiscard]] QString factsAbout(const QString &path) const
+    {
+        QStringList texts;
+        for (const InspectorFact &fact :
+            factsOf(workspace().session.castle(), workspace().live, path)) {
+            texts.append(fact.text);
+        }
+        return texts.join(u'\n');
+    }
+
+private Q_SLOTS:
+    void initTestCase() { applyStyle(*qApp); }
+    void init()
+    {
+        m_stage.emplace();
+        m_stage->window->openSample();
+        QVERIFY(test::waitForPanels(m_stage->window.get()));
+    }
+    void cleanup() { m_stage.reset(); }
+
+    void thePaletteStaysUnderThePointer()
+    {
+        command(u"file.new"_s)->trigger();
+        QTRY_VERIFY(find<CanvasView>()->viewModel()->isEmpty());
+        find<CanvasView>()->viewModel()->addSmallCluster();
+        m_stage->window->resize(1024, 520);
+        m_stage->window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
+        auto *scroll = find(u"palette"_s)->findChild<QScrollArea *>();
+        QTRY_VERIFY(scroll->verticalScrollBar()->maximum() > 0);
+        for (const QString &id : {u"longhorn"_s, u"flux"_s, u"repository"_s, u"repository"_s}) {
+            QWidget *tile = find(u"paletteTile."_s + id);
+            scroll->ensureWidgetVisible(tile);
+            tile->setFocus();
+            const int before = scroll->verticalScrollBar()->value();
+            QTest::mouseClick(tile, Qt::LeftButton);
+            QCoreApplication::processEvents();
+            QCOMPARE(scroll->verticalScrollBar()->value(), before);
+        }
+        QVERIFY(!find(u"paletteTile.flux"_s)->isEnabled());
+    }
+
+    void aLongFailureIsReadToItsEnd()
+    {
+        RunReport report;
+        report.plan = planDeploy(workspace().session.castle(), {}).value();
+        report.summary = u"It failed."_s;
+        report.remedy = u"Do this. "_s.repeated(200);
+        workspace().live.setPlan(report.plan);
+        workspace().live.beginRun();
+        Q_EMIT workspace().run.runStarted(report.plan);
+        Q_EMIT workspace().run.runEnded(report);
+        find<Workbench>()->reveal(u"run"_s);
+        const QLabel *text = find(u"runReport"_s)->findChildren<QLabel *>().last();
+        CASTELLO_SAYS(text->text(), u"Do this.");
+        QTRY_VERIFY(text->isVisible());
+        QTRY_COMPARE_GE(text->height(), text->heightForWidth(text->width()));
+    }
+
+    void factsFitALine()
+    {
+        WorldView view;
+        HostCapacity &host = view.world.hosts[{u"home"_s, u"pve"_s}];
+        host.usedDisk = Mebibytes {385064};
+        host.disk = Mebibytes {16 << 20};
+        view.world.gitOps.emplace().kustomizations
+            = {{u"app-blog"_s, true, u"Applied revision: main@sha1:"_s + QString(40, u'a')}};
+        workspace().live.setWorld(view);
+        CASTELLO_SAYS(factsAbout(u"providers.home.hosts.pve"_s), u"376.0 GiB of 16.0 TiB");
+        QVERIFY(factsAbout(u"apps.blog"_s).endsWith(u"sha1:aaaaaaa"));
+    }
+
+    void anotherFormIsLaidOutBeforeItIsDrawn()
+    {
+        workspace().selection.select(u"providers.home.hosts.pve"_s);
+        QCoreApplication::processEvents();
+        workspace().selection.select(u"groups.worker.machines.worker-1"_s);
+        int rows = 0;
+        for (const QWidget *row : find(u"inspector"_s)->findChildren<QWidget *>()) {
+            if (row->inherits("castello::FieldRow") && row->isVisible()) {
+                QCOMPARE_GE(row->height(), row->minimumSizeHint().height());
+                ++rows;
+            }
+        }
+        QCOMPARE_GT(rows, 3);
+    }
+
+    void searchingGoesToTheFirstHitWhileItIsTyped()
+    {
+        CodeView view;
+        view.setPlainText(u"one\ntwo\nthree\n"_s);
+        FindBar bar(&view, &view);
+        bar.open();
+        QTest::keyClicks(bar.findChild<QLineEdit *>(), u"thr"_s);
+        QCOMPARE(view.textCursor().blockNumber(), 2);
+    }
+
+    void onlyCastlesAreRecent()
+    {
+        for (const char *content : {"apiVersion: apps/v1\nkind: Deployment\n", "a: [\n"}) {
+            (void)m_stage->open(content);
+            QCOMPARE(Settings().recentFiles(), QStringList());
+        }
+        const QString path = m_stage->open(test::sampleCastleText());
+        QCOMPARE(Settings().recentFiles(), QStringList {path});
+    }
+
+    void adviceOnTheKeyStoreLeadsToTheSettings()
+    {
+        Q_EMIT workspace().run.failed(
+            {ErrorCode::InvalidInput, u"No keychain; use --keys file:PATH"_s, {}, {}});
+        QTRY_VERIFY(find<QPushButton>(u"openSettings"_s));
+        find<QPushButton>(u"openSettings"_s)->click();
+        QTRY_VERIFY(find<SettingsDialog>());
+    }
+
+    void theWayToAllCommandsIsInSight()
+    {
+        CASTELLO_SAYS(find<QPushButton>(u"commandsLink"_s)->text(), u"Ctrl+K");
+        find<QPushButton>(u"commandsLink"_s)->click();
+        QVERIFY(find<CommandPalette>());
+    }
+
+    void commandsThatCanBeUsedComeFirst()
+    {
+        command(u"file.new"_s)->trigger();
+        QTRY_VERIFY(find<CanvasView>()->viewModel()->isEmpty());
+        const ActionRegistry *actions = m_stage->window->actionRegistry();
+        CommandModel model(actions);
+        QVERIFY(model.actionAt(model.index(0))->isEnabled());
+        model.setFindables(findablesOf(&workspace(), find<Workbench>(), *actions, &model));
+        model.search(u"small"_s);
+        model.actionAt(model.index(0))->trigger();
+        QCOMPARE(machinesOf(workspace().session.castle()).size(), 5);
+    }
+
+    void theLabsTimesAreMarked()
+    {
+        test::playNews(&workspace(), test::madeUpNews(1));
+        CASTELLO_SAYS(workspace().monitor.timeText(QDateTime::currentDateTime()), u"(lab time)");
+        QCOMPARE(workspace().monitor.events()->headerData(0, Qt::Horizontal, Qt::DisplayRole),
+            u"Lab time"_s);
+    }
+
+    void theKeyboardBeginsADrillAtItsKind()
+    {
+        m_stage->window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
+        test::playNews(&workspace(), test::madeUpNews(1));
+        find<Workbench>()->goTo(u"drills"_s);
+        for (const QString &name :
+            {u"drillKind"_s, u"drillTarget"_s, u"drillStart"_s, u"drillReport"_s}) {
+            QCOMPARE(QApplication::focusWidget()->objectName(), name);
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        }
+    }
+
+    void theKeyboardReachesWhatActsAndWhatIsAdvanced()
+    {
+        m_stage->window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
+        test::playNews(&workspace(), test::madeUpNews(1));
+        workspace().selection.select(u"groups.worker.machines.worker-1"_s);
+        find<Workbench>()->goTo(u"inspector"_s);
+        QStringList reached;
+        while (!reached.contains(u"removeItem") && reached.size() < 100) {
+            reached.append(QApplication::focusWidget()->objectName());
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        }
+        for (const QString &name :
+            {u"now.cluster.log"_s, u"now.drill.crash"_s, u"inspectorAdvanced"_s}) {
+            QVERIFY2(reached.contains(name), qPrintable(reached.join(u' ')));
+        }
+    }
+};
+
+QTEST_MAIN(TestSmallComforts)
+#include "tst_smallcomforts.moc"
