@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A cluster that lives becomes a castle again, of its machines or of its files; folders as people have them."""
 
+import json
 import os
 import pathlib
 import shutil
 import unittest
 
-from workbench import SampleCase, on_lab
+from workbench import CASTELLO, SampleCase, on_lab
 
 SAMPLES = pathlib.Path(os.environ["CASTELLO_SOURCE_DIR"]) / "tests/data/import"
 CASTLE_ID = "0b9de0a8-6f0a-4b5e-9a53-0f6c3b1f7a11"
@@ -124,6 +125,31 @@ class Importing(SampleCase):
         with large.open("wb") as file:
             file.truncate(17 << 20)
         self.assertIn("16 MiB", self.ok(self.bench.run("import", large), 1).err)
+
+    def test_ten_times_the_largest_files_of_users_fit_a_gigabyte(self):
+        """Those were 23 kB of talconfig, 16 kB of machine config, 13 kB of HCL, 313 kB of state, 1.3 MB of manifests."""
+        if b"__asan_init" in CASTELLO.read_bytes() or b"__tsan_init" in CASTELLO.read_bytes():
+            self.skipTest("a sanitizer reserves terabytes of addresses")
+        state = json.loads((SAMPLES / "state/terraform.tfstate").read_text())
+        state["resources"] += [{"mode": "managed", "type": "local_file", "name": f"f{n}", "instances": [
+            {"attributes": {f"key{k}": "value" for k in range(50)}}]} for n in range(3200)]
+        nodes = "".join(f"- {{hostname: m{n}, ipAddress: 10.0.{n // 200}.{n % 200 + 10}, controlPlane: {str(n < 3).lower()},\n"
+                        f"   nodeLabels: {{{', '.join(f'label{k}: value' for k in range(40))}}}}}\n" for n in range(400))
+        config = "".join(f"  - {{name: m{n}, contents: '{{kind: ConfigMap}}'}}\n" for n in range(4000))
+        hcl = "".join(f'locals {{\n  name{n} = format("%s-%d", "machine", {n})\n}}\n' for n in range(3000))
+        manifests = "".join(f"---\nkind: ConfigMap\nmetadata: {{name: c{n}}}\ndata: {{text: {'x' * 200}}}\n" for n in range(53000))
+        for sample, name, size, more in (
+                (None, "talconfig.yaml", 232_000, "clusterName: large\nendpoint: https://10.0.0.2:6443\nnodes:\n" + nodes),
+                ("layers", "30-manifests.yaml", 162_000, "cluster:\n  inlineManifests:\n" + config),
+                ("bpg", "more.tf", 130_000, hcl),
+                (None, "terraform.tfstate", 3_130_000, json.dumps(state)),
+                ("talhelper", "argocd.yaml", 13_000_000, manifests)):
+            with self.subTest(name):
+                folder = self.bench.folder / f"large-{name}"
+                shutil.copytree(SAMPLES / sample, folder) if sample else folder.mkdir()
+                self.assertGreaterEqual((folder / name).write_text(more), size)
+                command = self.bench.command("import", folder, "--out", f"{folder}.castle.yaml")
+                self.ok(self.bench.run_raw(["prlimit", "--as=1000000000", *command]))
 
     def test_a_processor_with_flags_is_settled_by_one_deploy(self):
         castle = shutil.copy(SAMPLES / "small/04-cputype-with-flags.castle.yaml", self.bench.folder)

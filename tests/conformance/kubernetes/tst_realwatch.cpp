@@ -51,6 +51,27 @@ QByteArray deployment(const QByteArray &name, const QByteArray &container)
 class TestRealWatch : public QObject
 {
     Q_OBJECT
+    /// One that runs on a kubelet's own streaming code; made once.
+    void havePod()
+    {
+ if (exec({u"true"_s})) { return; }
+        const QString port = freePort();
+        start(u"kubelet-streams %1 crt key"_s.arg(port));
+        HttpRequest machine {"POST",
+            "/api/v1/nodes",
+            {{"Content-Type", "application/yaml"}},
+            {},
+            "metadata: {name: here}\nstatus: {addresses: [{type: InternalIP, address: 127.0.0.1}], "
+            "daemonEndpoints: {kubeletEndpoint: {Port: "
+                + port.toLatin1() + "}}}"};
+        QVERIFY(await(askKubernetes(m_client->route(), machine, {})));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            apply("{apiVersion: v1, kind: Pod, metadata: {namespace: web, name: p}, spec: "
+                  "{nodeName: here, containers: [{name: c, image: i}]}}"),
+            kPatience);
+        QTRY_VERIFY_WITH_TIMEOUT(exec({u"true"_s}).has_value(), kPatience);
+    }
+
 private Q_SLOTS:
     void initTestCase()
     {
@@ -160,21 +181,7 @@ private Q_SLOTS:
         if (QStandardPaths::findExecutable(u"kubelet-streams"_s).isEmpty()) {
             QSKIP("needs kubelet-streams, which ./dev conformance builds");
         }
-        const QString port = freePort();
-        start(u"kubelet-streams %1 crt key"_s.arg(port));
-        HttpRequest machine {"POST",
-            "/api/v1/nodes",
-            {{"Content-Type", "application/yaml"}},
-            {},
-            "metadata: {name: here}\nstatus: {addresses: [{type: InternalIP, address: 127.0.0.1}], "
-            "daemonEndpoints: {kubeletEndpoint: {Port: "
-                + port.toLatin1() + "}}}"};
-        QVERIFY(await(askKubernetes(m_client->route(), machine, {})));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            apply("{apiVersion: v1, kind: Pod, metadata: {namespace: web, name: p}, spec: "
-                  "{nodeName: here, containers: [{name: c, image: i}]}}"),
-            kPatience);
-        QTRY_VERIFY_WITH_TIMEOUT(exec({u"true"_s}).has_value(), kPatience);
+        havePod();
 
         const QByteArray data = noise();
         QCOMPARE(exec({u"sh"_s, u"-c"_s, u"cat; echo 'a&b +c' >&2; exit 7"_s}, data).value(), 7);
@@ -187,9 +194,10 @@ private Q_SLOTS:
 
     void forwardsThroughAKubeletsOwnCode()
     {
-        if (m_output.isEmpty()) {
-            QSKIP("needs the pod of the test before");
-        }
+        if (QStandardPaths::findExecutable(u"kubelet-streams"_s).isEmpty()) {
+ QSKIP("needs kubelet-streams, which ./dev conformance builds");
+ }
+ havePod();
         const QByteArray data = noise();
         QTcpServer inPod; // says it all back, and hangs up
         QTcpServer here;
