@@ -188,7 +188,7 @@ QList<CommandHelp> makeCommandHelp()
             1},
         {u"recover"_s,
             u"FILE"_s,
-            Text::tr("restore etcd after more than half of the control planes were lost"),
+            Text::tr("restore etcd after half or more of the control planes were lost"),
             mutating + QStringList {u"from"_s},
             1,
             1},

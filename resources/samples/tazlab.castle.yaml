@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # A home lab: one Proxmox host, three control planes, three workers, Longhorn, Flux.
-# Rehearse it without any hardware:  castello rehearse tazlab.castle.yaml
-# For your own: save a copy with an id (castello new --from), then change addresses, hosts and storages.
+# Rehearse it without any hardware:  castello rehearse THIS-FILE
+# Real use needs an id (castello new gives one) and your own name, addresses, hosts and storages.
 apiVersion: castello/v1
 kind: Castle
 metadata:
