@@ -62,10 +62,6 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Begin in one of these ways, or click the tiles of the palette.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>One host, three control planes, two workers</source>
         <translation type="unfinished"></translation>
     </message>
@@ -87,6 +83,10 @@
     </message>
     <message>
         <source>Sample</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Begin in one of these ways (Enter takes the first), or click the tiles of the palette.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -462,11 +462,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not watched while the castle has errors.</source>
+        <source>%1 (lab time)</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 (lab time)</source>
+        <source>Not monitored while the castle has errors.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -794,10 +794,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Pods cannot be evicted: a disruption budget needs more of them than run elsewhere.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Add a machine first, or relax the budget of the pod that is named.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1003,6 +999,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Fix the workload that the message names, then run “castello flux reconcile”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pods cannot be evicted: it would violate a PodDisruptionBudget.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1417,10 +1417,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” was changed by another program, and here too. Keep which?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>“%1” was changed by another program.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1450,6 +1446,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Re&amp;load</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” was changed by another program, and here too. Which version do you want to keep?</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1688,6 +1688,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Resumes the selected part, or everything</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In sync with Git: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2964,15 +2968,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lifetime of %1 is now %2. Save it, so that the file says so too.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Save</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Time goes %1 times faster in the lab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lifetime of %1 is now %2. Save the castle, so that the file says so too.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3682,10 +3686,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The castle or the cluster has changed since. It is shown, but cannot be run.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Plan again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3743,6 +3743,10 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>&amp;Plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle or the cluster has changed since this plan was made. The plan is shown, but cannot be run.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5475,6 +5479,34 @@ After: %2</source>
         <source>Copy the versions from Git into the file of %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Pull the installer of Talos %2 on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drain %1, install Talos %2 and reboot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pull the images of Kubernetes %2 on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Upgrade kube-apiserver on %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Upgrade controller manager and scheduler on %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Upgrade the kubelet on %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sync the bootstrap manifests of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::StepAttempts</name>
@@ -6115,10 +6147,6 @@ After: %2</source>
     </message>
     <message>
         <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7520,10 +7548,6 @@ After: %2</source>
     </message>
     <message>
         <source>is no Kubernetes node any more</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 pods to be evicted</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9770,19 +9794,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Stopped: %1 steps done, %2 remain. Run the same command again to resume.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not finished: %1 steps done, %2 remain. Fix the cause and run the same command again to resume.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>left over: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Done: all %1 machines are ready. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10730,15 +10742,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Talos goes one minor version at a time: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Take %1 or later.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 runs Talos %2, which cannot read configs of contract %3; write the old versions.contract again, or first upgrade every machine: “%4”</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12322,10 +12326,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>as few as %1 of %2; %3 below full strength.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>quorum held</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12347,10 +12347,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
             <numerusform>Addresses: %n machine came back with its own, which is static. With a new DHCP lease it would have been lost.</numerusform>
             <numerusform>Addresses: all %n machines came back with theirs, which are static. With new DHCP leases, etcd&apos;s members would have lost each other.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Addresses: these depend on DHCP, or did not come back with theirs: %1</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>etcd members</source>
@@ -12395,18 +12391,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The system disk of %1 full for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Every host rebooted, as when DHCP hands out new addresses</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Health: named it after %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Health: named nothing new.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12563,10 +12547,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No deploy from this computer is there to compare with. After a deploy, this shows what has changed since.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>A drill begins with everything up; see Health for what is not.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12644,6 +12624,197 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Small cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>as few as %1 of %2; degraded for %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses: these machines depend on DHCP, or did not come back with their address: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every host rebooted, with new DHCP leases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health: reported the failure after %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health: reported nothing new.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd with two members loses its quorum when one reboots; deploy a third control plane with the old versions first, then upgrade Talos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was adopted, and its machine config is not Castello&apos;s to change. Upgrade with “talosctl upgrade-k8s --to %3”, one minor version at a time, or write %2 as versions.kubernetes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a patch of %1 names an image of Kubernetes, which would not follow to %3; take it out of the patch, or write %2 as versions.kubernetes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would be made with Talos %2, which does not run the cluster&apos;s Kubernetes %3; deploy the new machine and the upgrade one after the other</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no upgrade leads from Talos %1 with Kubernetes %2 to the castle&apos;s versions; write versions that go together</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 came back with Talos %3 after %2 was installed, so the upgrade stops. See why with “castello logs FILE %1”. Then write Talos %3 and Kubernetes %4 as the castle&apos;s versions and deploy, which ends this upgrade; raise them again to try once more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: Kubernetes 1.%2 no longer serves %3 as %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; delete it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; write %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; the object stays, and whatever writes it needs %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads use APIs that the castle&apos;s Kubernetes has removed; change them, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade goes one machine at a time, after a snapshot of etcd: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>with one control plane the Kubernetes API is away while that is upgraded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may have Talos %2 installed, and starts that at its next reboot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs Talos %2, which cannot read configs of contract %3; deploy the new versions.talos with the old versions.contract first, then raise that</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>pods to be evicted (%1 left)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be ready in version %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the rollout of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade has waited in vain for %1, and changes nothing more; see “castello health FILE”, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine to pull %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has what it needs for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is ready in version %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n object(s) applied</source>
+        <translation>
+            <numerusform>%n object applied</numerusform>
+            <numerusform>%n objects applied</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the machine to come back from its reboot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”. Then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 to be installed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the installer of Talos %1 failed on %2, which goes on with %3. Fix what it says and deploy again; the machine is rebooted first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs Talos %2, which the plan did not know; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to rebuild the replicas of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster to answer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot pull %2, and was not changed. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>example: fine in the lab</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopped. Steps done: %1; remaining: %2. Run the same command again to resume.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not finished. Steps done: %1; remaining: %2. Fix the cause and run the same command again to resume.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  available: %1 %2 (versions.%3 is %4)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is available</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no machine answers and their configs have changed, so nobody knows which Kubernetes %1 must begin with; start the VMs, or deploy without the new machine first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kube-apiserver on %1 to stay ready</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -62,8 +62,8 @@
         <translation>Mostra i problemi</translation>
     </message>
     <message>
-        <source>Begin in one of these ways, or click the tiles of the palette.</source>
-        <translation>Comincia in uno di questi modi, oppure fai clic sui riquadri della tavolozza.</translation>
+        <source>Begin in one of these ways (Enter takes the first), or click the tiles of the palette.</source>
+        <translation>Comincia in uno di questi modi (Invio sceglie il primo), oppure fai clic sui riquadri della tavolozza.</translation>
     </message>
     <message>
         <source>One host, three control planes, two workers</source>
@@ -464,8 +464,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Non monitorato durante un’esecuzione.</translation>
     </message>
     <message>
-        <source>Not watched while the castle has errors.</source>
-        <translation>Non sorvegliato finché il castello contiene errori.</translation>
+        <source>Not monitored while the castle has errors.</source>
+        <translation>Non monitorato finché il castello contiene errori.</translation>
     </message>
     <message>
         <source>%1 (lab time)</source>
@@ -796,8 +796,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>L&apos;indirizzo virtuale deve stare nella rete dei control plane, e questo computer deve poterla raggiungere.</translation>
     </message>
     <message>
-        <source>Pods cannot be evicted: a disruption budget needs more of them than run elsewhere.</source>
-        <translation>Eviction dei pod bloccata: un disruption budget ne richiede più di quanti ne girino altrove.</translation>
+        <source>Pods cannot be evicted: it would violate a PodDisruptionBudget.</source>
+        <translation>Eviction dei pod bloccata: violerebbe un PodDisruptionBudget.</translation>
     </message>
     <message>
         <source>Add a machine first, or relax the budget of the pod that is named.</source>
@@ -1126,7 +1126,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Report of the drill</source>
-        <translation>Resoconto dell&apos;esercitazione</translation>
+        <translation>Rapporto dell&apos;esercitazione</translation>
     </message>
     <message>
         <source>Cut a host&apos;s power</source>
@@ -1162,7 +1162,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>The report follows when everything is up again.</source>
-        <translation>Il resoconto arriva quando tutto è di nuovo attivo.</translation>
+        <translation>Il rapporto arriva quando tutto è di nuovo attivo.</translation>
     </message>
     <message>
         <source>The drill was not carried out</source>
@@ -1178,7 +1178,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Failure drills</source>
-        <translation>Prove di guasto</translation>
+        <translation>Esercitazioni</translation>
     </message>
 </context>
 <context>
@@ -1419,7 +1419,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>“%1” non c&apos;è più. Salva per scriverlo di nuovo.</translation>
     </message>
     <message>
-        <source>“%1” was changed by another program, and here too. Keep which?</source>
+        <source>“%1” was changed by another program, and here too. Which version do you want to keep?</source>
         <translation>“%1” è stato modificato da un altro programma, e anche qui. Quale versione tieni?</translation>
     </message>
     <message>
@@ -1694,6 +1694,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Resumes the selected part, or everything</source>
         <translation>Riprende la parte selezionata, o tutto</translation>
     </message>
+    <message>
+        <source>In sync with Git: %1</source>
+        <translation>Allineato a Git: %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::Gestures</name>
@@ -1957,7 +1961,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>First seen: %1</source>
-        <translation>Rilevato dal: %1</translation>
+        <translation>Prima rilevazione: %1</translation>
     </message>
     <message>
         <source>Show on the canvas</source>
@@ -2968,8 +2972,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Prolunga la durata del castello</translation>
     </message>
     <message>
-        <source>The lifetime of %1 is now %2. Save it, so that the file says so too.</source>
-        <translation>La durata di %1 ora è %2. Salvalo, così risulta anche nel file.</translation>
+        <source>The lifetime of %1 is now %2. Save the castle, so that the file says so too.</source>
+        <translation>La durata di %1 ora è %2. Salva il castello, così risulta anche nel file.</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -3688,7 +3692,7 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Questo piano non è aggiornato</translation>
     </message>
     <message>
-        <source>The castle or the cluster has changed since. It is shown, but cannot be run.</source>
+        <source>The castle or the cluster has changed since this plan was made. The plan is shown, but cannot be run.</source>
         <translation>Nel frattempo il castello o il cluster è cambiato. Il piano viene mostrato, ma non si può eseguire.</translation>
     </message>
     <message>
@@ -5159,7 +5163,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Restore &amp;defaults</source>
-        <translation>Ripristina pre&amp;definite</translation>
+        <translation>Ripristina i valori pre&amp;definiti</translation>
     </message>
     <message>
         <source>Some commands share a shortcut; it triggers only one of them.</source>
@@ -5481,6 +5485,34 @@ Dopo: %2</translation>
     <message>
         <source>Copy the versions from Git into the file of %1</source>
         <translation>Copiare le versioni da Git nel file di %1</translation>
+    </message>
+    <message>
+        <source>Pull the installer of Talos %2 on %1</source>
+        <translation>Scaricare l&apos;installer di Talos %2 su %1</translation>
+    </message>
+    <message>
+        <source>Drain %1, install Talos %2 and reboot</source>
+        <translation>Eseguire il drain di %1, installare Talos %2 e riavviare</translation>
+    </message>
+    <message>
+        <source>Pull the images of Kubernetes %2 on %1</source>
+        <translation>Scaricare le immagini di Kubernetes %2 su %1</translation>
+    </message>
+    <message>
+        <source>Upgrade kube-apiserver on %1 to %2</source>
+        <translation>Aggiornare kube-apiserver su %1 a %2</translation>
+    </message>
+    <message>
+        <source>Upgrade controller manager and scheduler on %1 to %2</source>
+        <translation>Aggiornare controller manager e scheduler su %1 a %2</translation>
+    </message>
+    <message>
+        <source>Upgrade the kubelet on %1 to %2</source>
+        <translation>Aggiornare il kubelet su %1 a %2</translation>
+    </message>
+    <message>
+        <source>Sync the bootstrap manifests of %1</source>
+        <translation>Sincronizzare i manifest di bootstrap di %1</translation>
     </message>
 </context>
 <context>
@@ -6125,10 +6157,6 @@ Dopo: %2</translation>
         <translation>%1 esegue Kubernetes %2, mentre il castello indica la versione precedente %3, a cui un cluster non può tornare; scrivi %2 come versions.kubernetes</translation>
     </message>
     <message>
-        <source>%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets another version by “talosctl upgrade-k8s --to %4”, one minor version at a time; do that, then deploy, or write the old version again</source>
-        <translation>%1 esegue Kubernetes %2, mentre il castello indica %3. Un cluster in funzione cambia versione con “talosctl upgrade-k8s --to %4”, una versione minore alla volta; fallo, poi esegui il deploy, oppure riscrivi la versione precedente</translation>
-    </message>
-    <message>
         <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
         <translation>ora il castello ha bisogno dell’estensione di sistema %1, che manca al Talos di %2; la porta “%3”, macchina per macchina, poi esegui di nuovo il deploy</translation>
     </message>
@@ -6687,8 +6715,8 @@ Dopo: %2</translation>
     <message numerus="yes">
         <source>%n control planes tolerate no more failures than one fewer; use an odd number</source>
         <translation>
-            <numerusform>%n control plane non tollera più guasti di uno in meno; scegli un numero dispari</numerusform>
-            <numerusform>%n control plane non tollerano più guasti di uno in meno; scegli un numero dispari</numerusform>
+            <numerusform>Con %n control plane non si tollerano più guasti che con uno in meno; scegli un numero dispari</numerusform>
+            <numerusform>Con %n control plane non si tollerano più guasti che con uno in meno; scegli un numero dispari</numerusform>
         </translation>
     </message>
     <message>
@@ -7531,7 +7559,7 @@ Dopo: %2</translation>
         <translation>non è più un nodo Kubernetes</translation>
     </message>
     <message>
-        <source>%1 pods to be evicted</source>
+        <source>pods to be evicted (%1 left)</source>
         <translation>in attesa dell&apos;eviction dei pod (rimasti: %1)</translation>
     </message>
     <message>
@@ -9786,20 +9814,20 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>    molto probabilmente: %1 %2</translation>
     </message>
     <message>
-        <source>Stopped: %1 steps done, %2 remain. Run the same command again to resume.</source>
-        <translation>Interrotto: %1 passi eseguiti, %2 rimasti. Ripeti lo stesso comando per riprendere.</translation>
+        <source>Stopped. Steps done: %1; remaining: %2. Run the same command again to resume.</source>
+        <translation>Interrotto. Passi eseguiti: %1; rimasti: %2. Ripeti lo stesso comando per riprendere.</translation>
     </message>
     <message>
-        <source>Not finished: %1 steps done, %2 remain. Fix the cause and run the same command again to resume.</source>
-        <translation>Non completato: %1 passi eseguiti, %2 rimasti. Risolvi la causa e ripeti lo stesso comando per riprendere.</translation>
+        <source>Not finished. Steps done: %1; remaining: %2. Fix the cause and run the same command again to resume.</source>
+        <translation>Non completato. Passi eseguiti: %1; rimasti: %2. Risolvi la causa e ripeti lo stesso comando per riprendere.</translation>
     </message>
     <message>
         <source>left over: %1</source>
         <translation>rimasto: %1</translation>
     </message>
     <message>
-        <source>Done: all %1 machines are ready. “castello kubeconfig FILE%2” prints what kubectl needs.</source>
-        <translation>Fatto: tutte le %1 macchine sono pronte. “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
+        <source>Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <translation>Fatto: tutte le macchine sono pronte (%1). “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
     </message>
     <message>
         <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
@@ -10747,16 +10775,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Nessuna modifica; un deploy attenderebbe soltanto che le macchine siano Ready.</translation>
     </message>
     <message>
-        <source>Talos goes one minor version at a time: %1</source>
-        <translation>Talos procede di una versione minore alla volta: %1</translation>
-    </message>
-    <message>
         <source>Take %1 or later.</source>
         <translation>Usa %1 o successiva.</translation>
-    </message>
-    <message>
-        <source>%1 runs Talos %2, which cannot read configs of contract %3; write the old versions.contract again, or first upgrade every machine: “%4”</source>
-        <translation>%1 esegue Talos %2, che non sa leggere le configurazioni del contratto %3; riscrivi il vecchio versions.contract, o prima aggiorna ogni macchina: “%4”</translation>
     </message>
     <message>
         <source>%1 %2 runs, and it is upgraded one minor version at a time: %3. Write each, or its newest patch release, as versions.%4 and deploy</source>
@@ -12137,7 +12157,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>show what is unhealthy, since when and why; exit code 2 when something is</source>
-        <translation>mostra che cosa non va, da quando e perché; codice di uscita 2 quando c&apos;è qualcosa</translation>
+        <translation>mostra che cosa non va, da quando e perché; codice di uscita 2 se qualcosa non va</translation>
     </message>
     <message>
         <source>show what happened in the last week, of everything or of what has NAME in its name</source>
@@ -12339,8 +12359,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>nessun effetto.</translation>
     </message>
     <message>
-        <source>as few as %1 of %2; %3 below full strength.</source>
-        <translation>al minimo %1 su %2; %3 a ranghi ridotti.</translation>
+        <source>as few as %1 of %2; degraded for %3.</source>
+        <translation>minimo raggiunto: %1 su %2; a capacità ridotta per %3.</translation>
     </message>
     <message>
         <source>quorum held</source>
@@ -12366,8 +12386,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         </translation>
     </message>
     <message>
-        <source>Addresses: these depend on DHCP, or did not come back with theirs: %1</source>
-        <translation>Indirizzi: queste dipendono dal DHCP, o non sono tornate con il loro: %1</translation>
+        <source>Addresses: these machines depend on DHCP, or did not come back with their address: %1</source>
+        <translation>Indirizzi: queste macchine dipendono dal DHCP, o non sono tornate con il loro indirizzo: %1</translation>
     </message>
     <message>
         <source>etcd members</source>
@@ -12415,15 +12435,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Il disco di sistema di %1 pieno per %2</translation>
     </message>
     <message>
-        <source>Every host rebooted, as when DHCP hands out new addresses</source>
-        <translation>Tutti gli host riavviati, come quando il DHCP assegna nuovi indirizzi</translation>
+        <source>Every host rebooted, with new DHCP leases</source>
+        <translation>Tutti gli host riavviati, con nuovi lease DHCP</translation>
     </message>
     <message>
-        <source>Health: named it after %1.</source>
-        <translation>Salute: lo ha segnalato dopo %1.</translation>
+        <source>Health: reported the failure after %1.</source>
+        <translation>Salute: guasto segnalato dopo %1.</translation>
     </message>
     <message>
-        <source>Health: named nothing new.</source>
+        <source>Health: reported nothing new.</source>
         <translation>Salute: non ha segnalato nulla di nuovo.</translation>
     </message>
     <message>
@@ -12580,7 +12600,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>non è stato possibile scrivere l&apos;output del comando, che è incompleto; il disco è pieno?</translation>
     </message>
     <message>
-        <source>No deploy from this computer is there to compare with. After a deploy, this shows what has changed since.</source>
+        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
         <translation>Non c&apos;è un deploy fatto da questo computer con cui confrontare. Dopo un deploy, qui compare ciò che è cambiato da allora.</translation>
     </message>
     <message>
@@ -12662,6 +12682,157 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Small cluster</source>
         <translation>Piccolo cluster</translation>
+    </message>
+    <message>
+        <source>etcd with two members loses its quorum when one reboots; deploy a third control plane with the old versions first, then upgrade Talos</source>
+        <translation>etcd con due membri perde il quorum quando uno si riavvia; fai prima il deploy di un terzo control plane con le vecchie versioni, poi aggiorna Talos</translation>
+    </message>
+    <message>
+        <source>%1 was adopted, and its machine config is not Castello&apos;s to change. Upgrade with “talosctl upgrade-k8s --to %3”, one minor version at a time, or write %2 as versions.kubernetes</source>
+        <translation>%1 è stata adottata, e Castello non ne modifica la machine config. Aggiorna con “talosctl upgrade-k8s --to %3”, una versione minor alla volta, oppure scrivi %2 in versions.kubernetes</translation>
+    </message>
+    <message>
+        <source>a patch of %1 names an image of Kubernetes, which would not follow to %3; take it out of the patch, or write %2 as versions.kubernetes</source>
+        <translation>una patch di %1 indica un&apos;immagine di Kubernetes, che non passerebbe a %3; toglila dalla patch, oppure scrivi %2 in versions.kubernetes</translation>
+    </message>
+    <message>
+        <source>%1 would be made with Talos %2, which does not run the cluster&apos;s Kubernetes %3; deploy the new machine and the upgrade one after the other</source>
+        <translation>%1 verrebbe creata con Talos %2, che non supporta Kubernetes %3 del cluster; fai due deploy separati, uno per la nuova macchina e uno per l&apos;aggiornamento</translation>
+    </message>
+    <message>
+        <source>no upgrade leads from Talos %1 with Kubernetes %2 to the castle&apos;s versions; write versions that go together</source>
+        <translation>nessun aggiornamento porta da Talos %1 con Kubernetes %2 alle versioni del castello; scrivi versioni compatibili tra loro</translation>
+    </message>
+    <message>
+        <source>%1 came back with Talos %3 after %2 was installed, so the upgrade stops. See why with “castello logs FILE %1”. Then write Talos %3 and Kubernetes %4 as the castle&apos;s versions and deploy, which ends this upgrade; raise them again to try once more</source>
+        <translation>%1 è ripartita con Talos %3 dopo l&apos;installazione di %2, quindi l&apos;aggiornamento si ferma. Cerca la causa con “castello logs FILE %1”. Poi scrivi Talos %3 e Kubernetes %4 come versioni del castello e fai il deploy, che chiude questo aggiornamento; alzale di nuovo per riprovare</translation>
+    </message>
+    <message>
+        <source>%1: Kubernetes 1.%2 no longer serves %3 as %4</source>
+        <translation>%1: Kubernetes 1.%2 non serve più %3 come %4</translation>
+    </message>
+    <message>
+        <source>%1; delete it</source>
+        <translation>%1; eliminalo</translation>
+    </message>
+    <message>
+        <source>%1; write %2</source>
+        <translation>%1; scrivi %2</translation>
+    </message>
+    <message>
+        <source>%1; the object stays, and whatever writes it needs %2</source>
+        <translation>%1; l&apos;oggetto resta, ma chi lo scrive deve usare %2</translation>
+    </message>
+    <message>
+        <source>the workloads use APIs that the castle&apos;s Kubernetes has removed; change them, then deploy again</source>
+        <translation>i workload usano API rimosse dalla versione di Kubernetes del castello; modificali, poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>the upgrade goes one machine at a time, after a snapshot of etcd: %1</source>
+        <translation>l&apos;aggiornamento procede una macchina alla volta, dopo uno snapshot di etcd: %1</translation>
+    </message>
+    <message>
+        <source>with one control plane the Kubernetes API is away while that is upgraded</source>
+        <translation>con un solo control plane l&apos;API di Kubernetes non risponde durante il suo aggiornamento</translation>
+    </message>
+    <message>
+        <source>%1 may have Talos %2 installed, and starts that at its next reboot</source>
+        <translation>su %1 potrebbe essere installato Talos %2, che partirà al prossimo riavvio</translation>
+    </message>
+    <message>
+        <source>%1 runs Talos %2, which cannot read configs of contract %3; deploy the new versions.talos with the old versions.contract first, then raise that</source>
+        <translation>%1 esegue Talos %2, che non legge le configurazioni del contratto %3; fai prima il deploy del nuovo versions.talos con il vecchio versions.contract, poi alza anche questo</translation>
+    </message>
+    <message>
+        <source>%1 to be ready in version %2</source>
+        <translation>in attesa che %1 sia pronto nella versione %2</translation>
+    </message>
+    <message>
+        <source>the rollout of %1</source>
+        <translation>in attesa del rollout di %1</translation>
+    </message>
+    <message>
+        <source>the upgrade has waited in vain for %1, and changes nothing more; see “castello health FILE”, then deploy again</source>
+        <translation>l&apos;aggiornamento è rimasto invano %1, e non modifica altro; consulta “castello health FILE”, poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>the machine to pull %1</source>
+        <translation>in attesa che la macchina scarichi %1</translation>
+    </message>
+    <message>
+        <source>has what it needs for %1</source>
+        <translation>ha ciò che serve per %1</translation>
+    </message>
+    <message>
+        <source>is ready in version %1</source>
+        <translation>pronto nella versione %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n object(s) applied</source>
+        <translation>
+            <numerusform>%n oggetto applicato</numerusform>
+            <numerusform>%n oggetti applicati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the machine to come back from its reboot</source>
+        <translation>in attesa che la macchina torni dal riavvio</translation>
+    </message>
+    <message>
+        <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”. Then deploy again</source>
+        <translation>l&apos;aggiornamento è rimasto invano %1, e non la tocca più. Apri la sua console: se continua a riavviarsi, scegli il Talos precedente nel menu di avvio e confermalo con “talosctl rollback”. Poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>Talos %1 to be installed</source>
+        <translation>in attesa che Talos %1 sia installato</translation>
+    </message>
+    <message>
+        <source>the installer of Talos %1 failed on %2, which goes on with %3. Fix what it says and deploy again; the machine is rebooted first</source>
+        <translation>l&apos;installer di Talos %1 è fallito su %2, che resta a %3. Risolvi ciò che segnala e ripeti il deploy; prima la macchina viene riavviata</translation>
+    </message>
+    <message>
+        <source>%1 runs Talos %2, which the plan did not know; deploy again</source>
+        <translation>%1 esegue Talos %2, cosa che il piano non sapeva; ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>%1 to be Ready</source>
+        <translation>in attesa che %1 sia Ready</translation>
+    </message>
+    <message>
+        <source>Longhorn to rebuild the replicas of %1</source>
+        <translation>in attesa che Longhorn ricostruisca le repliche di %1</translation>
+    </message>
+    <message>
+        <source>the cluster to answer</source>
+        <translation>in attesa che il cluster risponda</translation>
+    </message>
+    <message>
+        <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
+        <translation>l&apos;aggiornamento prosegue solo in un cluster sano, e è rimasto invano %1; consulta “castello health FILE”, poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>%1 cannot pull %2, and was not changed. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
+        <translation>%1 non riesce a scaricare %2, e non è stata modificata. Verifica che questa release esista, che la macchina raggiunga il registry e che il disco abbia spazio; poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>example: fine in the lab</source>
+        <translation>esempio: va bene nel lab</translation>
+    </message>
+    <message>
+        <source>  available: %1 %2 (versions.%3 is %4)</source>
+        <translation>  disponibile: %1 %2 (versions.%3 è %4)</translation>
+    </message>
+    <message>
+        <source>%1 is available</source>
+        <translation>%1 è disponibile</translation>
+    </message>
+    <message>
+        <source>no machine answers and their configs have changed, so nobody knows which Kubernetes %1 must begin with; start the VMs, or deploy without the new machine first</source>
+        <translation>nessuna macchina risponde e le loro configurazioni sono cambiate, quindi non si sa con quale Kubernetes debba nascere %1; avvia le VM, oppure fai prima il deploy senza la nuova macchina</translation>
+    </message>
+    <message>
+        <source>kube-apiserver on %1 to stay ready</source>
+        <translation>in attesa che kube-apiserver su %1 resti pronto</translation>
     </message>
 </context>
 <context>
@@ -13026,7 +13197,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Failure drills</source>
-        <translation>Prove di guasto</translation>
+        <translation>Esercitazioni</translation>
     </message>
 </context>
 <context>

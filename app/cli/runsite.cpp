@@ -63,11 +63,12 @@ int reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &c
         }
     }
     console.note(outcome.wasCancelled
-            ? Text::tr("Stopped: %1 steps done, %2 remain. Run the same command again to resume.")
+            ? Text::tr(
+                  "Stopped. Steps done: %1; remaining: %2. Run the same command again to resume.")
                   .arg(outcome.succeeded)
                   .arg(outcome.notDone.size())
-            : Text::tr("Not finished: %1 steps done, %2 remain. Fix the cause and run the same "
-                       "command again to resume.")
+            : Text::tr("Not finished. Steps done: %1; remaining: %2. Fix the cause and run the "
+                       "same command again to resume.")
                   .arg(outcome.succeeded)
                   .arg(outcome.notDone.size()));
     return 1;
@@ -87,8 +88,8 @@ Async<int> verify(
         co_return failure(ErrorCode::Unexpected, found.objection);
     }
     console->print(done.purpose == Plan::Purpose::Deploy
-            ? Text::tr("Done: all %1 machines are ready. “castello kubeconfig FILE%2” prints what "
-                       "kubectl needs.")
+            ? Text::tr("Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints "
+                       "what kubectl needs.")
                   .arg(found.now.plan.machines.size())
                   .arg(site->isLab ? u" --provider lab"_s : QString())
             : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "

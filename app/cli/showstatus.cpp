@@ -7,6 +7,7 @@
 #include "backends/engine/site.h"
 #include "model/base/text.h"
 #include "model/plan/planjson.h"
+#include "model/versions/offers.h"
 
 #include <QJsonArray>
 #include <QLocale>
@@ -207,6 +208,12 @@ void showStatus(const Console &console, const Cluster &cluster)
         console.print(Text::tr("  expires on %1")
                 .arg(QLocale().toString(end->toLocalTime(), QLocale::ShortFormat)));
     }
+    QJsonObject available;
+    for (const VersionOffer &offer : versionOffers(site.castle)) {
+        console.print(Text::tr("  available: %1 %2 (versions.%3 is %4)")
+                .arg(offer.title, offer.offered, offer.key, offer.locked));
+        available[offer.key] = offer.offered;
+    }
     QJsonArray disputed;
     for (const DisputedVm &vm : ownership.disputed) {
         console.print(Text::tr("  not touched: VM %1 (%2) on %3: %4")
@@ -219,6 +226,7 @@ void showStatus(const Console &console, const Cluster &cluster)
         {u"machines"_s, machines},
         {u"flux"_s, flux},
         {u"missing"_s, QJsonArray::fromStringList(missing)},
+        {u"available"_s, available},
         {u"disputed"_s, disputed}});
 }
 

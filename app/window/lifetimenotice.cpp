@@ -103,7 +103,7 @@ void LifetimeNotice::prolong()
     if (changed && !m_workspace->session.path().isEmpty()) {
         m_messages->post({u"lifetimeToSave"_s,
             Message::Kind::Information,
-            tr("The lifetime of %1 is now %2. Save it, so that the file says so too.")
+            tr("The lifetime of %1 is now %2. Save the castle, so that the file says so too.")
                 .arg(castle.name, longer.toString()),
             {{u"saveLifetime"_s, tr("&Save"), [this] { Q_EMIT commandWanted(u"file.save"_s); }}}});
     }

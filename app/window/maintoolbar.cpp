@@ -34,8 +34,10 @@ MainToolBar::MainToolBar(Workspace *workspace, const ActionRegistry *actions, QW
     setMovable(false);
     setContextMenuPolicy(Qt::PreventContextMenu);
     setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    addButton(u"file.new"_s, u"new"_s, u"newButton"_s)->defaultAction()->setIconText(tr("New", "castle"));
- addButton(u"edit.undo"_s, u"undo"_s, u"undoButton"_s)
+    addButton(u"file.new"_s, u"new"_s, u"newButton"_s)
+        ->defaultAction()
+        ->setIconText(tr("New", "castle"));
+    addButton(u"edit.undo"_s, u"undo"_s, u"undoButton"_s)
         ->setToolButtonStyle(Qt::ToolButtonIconOnly); // their names would push the others about
     addButton(u"edit.redo"_s, u"redo"_s, u"redoButton"_s)
         ->setToolButtonStyle(Qt::ToolButtonIconOnly);
@@ -45,6 +47,14 @@ MainToolBar::MainToolBar(Workspace *workspace, const ActionRegistry *actions, QW
     addPlaceSelector();
     QToolButton *deploy = addButton(u"run.deploy"_s, u"deploy"_s, u"deployButton"_s);
     deploy->defaultAction()->setIcon(icon(u"deploy"_s, IconTint::Accent)); // in the menu
+    const auto showKey = [deploy, action = deploy->defaultAction()] {
+        deploy->setAccessibleName(plainText(action));
+        action->setIconText(u"%1  %2"_s
+                .arg(plainText(action), action->shortcut().toString(QKeySequence::NativeText))
+                .trimmed());
+    };
+    showKey();
+    connect(deploy->defaultAction(), &QAction::changed, deploy, showKey);
     const auto showOnAccent = [deploy] {
         deploy->setIcon(icon(u"deploy"_s,
             deploy->property("role") == u"primary"_s ? IconTint::OnAccent : IconTint::Accent));
@@ -70,6 +80,17 @@ MainToolBar::MainToolBar(Workspace *workspace, const ActionRegistry *actions, QW
     connect(&workspace->live, &LiveState::worldChanged, this, showRoles);
     showRoles();
     showPlace();
+}
+
+// Else Deploy and Destroy, which stand last, would go into the overflow menu.
+void MainToolBar::resizeEvent(QResizeEvent *event)
+{
+    constexpr int kWideEnough = 1000;
+    for (const QString &name : {u"newButton"_s, u"validateButton"_s, u"planButton"_s}) {
+        findChild<QToolButton *>(name)->setToolButtonStyle(
+            width() < kWideEnough ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+    }
+    QToolBar::resizeEvent(event);
 }
 
 void MainToolBar::mousePressEvent(QMouseEvent *event)

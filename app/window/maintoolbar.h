@@ -24,6 +24,7 @@ public:
 protected:
     /// Also of buttons that cannot be used: what was typed may be what they wait for.
     void mousePressEvent(QMouseEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     QToolButton *addButton(const QString &id, const QString &iconName, const QString &name);

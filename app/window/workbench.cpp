@@ -46,7 +46,6 @@ void addCaption(QDockWidget *dock)
     font.setCapitalization(QFont::AllUppercase);
     font.setLetterSpacing(QFont::PercentageSpacing, 104);
     caption->setFont(font);
-    QObject::connect(dock, &QDockWidget::windowTitleChanged, caption, &QLabel::setText);
     dock->setTitleBarWidget(caption);
 }
 

@@ -47,6 +47,7 @@ target_sources(castello_engine PRIVATE
     machines/machinenetwork.cpp
     machines/machineobserver.cpp
     machines/machinereadiness.cpp
+    machines/upgradeobserver.cpp
     observer.cpp
     preflight/addresscheck.cpp
     preflight/imagecheck.cpp
@@ -61,12 +62,15 @@ target_sources(castello_engine PRIVATE
     steps/fluxrequests.cpp
     steps/fluxsteps.cpp
     steps/kubernetessteps.cpp
+    steps/kubernetesupgrade.cpp
     steps/layerbelow.cpp
     steps/longhornremoval.cpp
     steps/machineidentity.cpp
     steps/providersteps.cpp
     steps/secretsteps.cpp
     steps/talossteps.cpp
+    steps/talosupgrade.cpp
+    steps/upgradewaits.cpp
     verdict.cpp
     verify.cpp
 )

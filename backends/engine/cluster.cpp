@@ -7,6 +7,7 @@
 #include "model/generate/talos/machineconfig.h"
 #include "model/plan/ownership.h"
 #include "model/plan/providerplanner.h"
+#include "model/plan/upgraderoute.h"
 #include "model/providers/providerkind.h"
 
 #include <algorithm>
@@ -122,21 +123,28 @@ Async<TalosPresence> Cluster::presence(const IpAddress &address, std::stop_token
         {address.toString(), kTalosApiPort}, site->access().talos(), std::move(stop));
 }
 
-Result<GeneratedFile> Cluster::machineConfig(const Machine &machine) const
+Result<GeneratedFile> Cluster::machineConfig(
+    const Machine &machine, const KubernetesVersions &kubernetes) const
 {
     return generateMachineConfig(castle,
         kindAt(castle, machine.host).planner.withLivingDisks(machine, vms.value(machine.id)),
         *site->contract,
         site->access().bundle,
         site->extraSubjectNames,
-        site->secrets->logins);
+        site->secrets->logins,
+        kubernetes == KubernetesVersions() ? livingParts(castle, world)
+                                           : kubernetes.orElse(livingKubernetes(castle, world)));
 }
 
 Result<KubernetesClient> Cluster::kubernetes() const
 {
-    return site->network->kubernetes({QUrl(clusterEndpointUrl(castle)),
-        site->access().bundle.kubernetes.certificate,
-        site->access().kubernetesAdmin});
+    return kubernetesAt(QUrl(clusterEndpointUrl(castle)));
+}
+
+Result<KubernetesClient> Cluster::kubernetesAt(const QUrl &server) const
+{
+    return site->network->kubernetes(
+        {server, site->access().bundle.kubernetes.certificate, site->access().kubernetesAdmin});
 }
 
 } // namespace castello

@@ -77,12 +77,16 @@ struct Cluster
     /// Who answers there; precondition: hasAccess. Errors: as probeTalos.
     [[nodiscard]] Async<TalosPresence> presence(
         const IpAddress &address, std::stop_token stop) const;
-    /// What the castle describes now; precondition: hasAccess, loadRegistryLogins. Errors: as
-    /// generateMachineConfig.
-    [[nodiscard]] Result<GeneratedFile> machineConfig(const Machine &machine) const;
+    /// What the castle describes now, but for the version of Kubernetes, which only an upgrade
+    /// changes: parts that `kubernetes` leaves empty get the cluster's oldest. Precondition:
+    /// hasAccess, loadRegistryLogins. Errors: as generateMachineConfig.
+    [[nodiscard]] Result<GeneratedFile> machineConfig(
+        const Machine &machine, const KubernetesVersions &kubernetes = {}) const;
     /// By the castle's endpoint; precondition: hasAccess.
     /// Errors: InvalidInput (the endpoint makes no URL).
     [[nodiscard]] Result<KubernetesClient> kubernetes() const;
+    /// The same at one API server.
+    [[nodiscard]] Result<KubernetesClient> kubernetesAt(const QUrl &server) const;
 };
 
 using ClusterPointer = std::shared_ptr<Cluster>;

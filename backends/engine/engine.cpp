@@ -10,6 +10,7 @@
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/lease.h"
 #include "backends/engine/machines/configdrift.h"
+#include "backends/engine/machines/upgradeobserver.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/preflight/preflight.h"
 #include "backends/engine/site.h"
@@ -167,6 +168,7 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
     CASTELLO_CO_CHECK(loadRegistryLogins(site));
     if (site->hasAccess()) {
         CASTELLO_CO_CHECK(compareConfigs(cluster, &world, stop));
+        CASTELLO_CO_CHECK(observeUpgrade(cluster, &world, stop));
     }
     if (site->workloads) {
         CASTELLO_CO_CHECK(observeGitOps(cluster, workloads, &world, stop));

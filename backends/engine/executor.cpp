@@ -49,6 +49,13 @@ constexpr auto kRows = std::to_array<Row>({
     {StepKind::SnapshotEtcd, steps::snapshotEtcd},
     {StepKind::LeaveEtcd, steps::leaveEtcd},
     {StepKind::DeleteKubernetesNode, steps::deleteKubernetesNode},
+    {StepKind::PullInstaller, steps::pullInstaller},
+    {StepKind::UpgradeTalos, steps::upgradeTalos},
+    {StepKind::PullKubernetes, steps::pullKubernetes},
+    {StepKind::UpgradeApiServer, steps::upgradeKubernetesPart},
+    {StepKind::UpgradeControllers, steps::upgradeKubernetesPart},
+    {StepKind::UpgradeKubelet, steps::upgradeKubernetesPart},
+    {StepKind::SyncManifests, steps::syncManifests},
 });
 
 Row rowFor(StepKind kind)

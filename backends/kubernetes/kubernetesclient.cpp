@@ -142,6 +142,13 @@ Async<void> KubernetesClient::uncordon(QString kubernetesNode, std::stop_token s
         route(), kAllObjects + '/' + percentEncode(kubernetesNode), cordonPatch(false), stop);
 }
 
+Async<void> KubernetesClient::markUpgrade(
+    QString kubernetesNode, QString mark, std::stop_token stop) const
+{
+    return patchKubernetes(
+        route(), kAllObjects + '/' + percentEncode(kubernetesNode), upgradeMarkPatch(mark), stop);
+}
+
 Async<void> KubernetesClient::drain(QString kubernetesNode,
     DrainScope scope,
     std::shared_ptr<const Clock> clock,

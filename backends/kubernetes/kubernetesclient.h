@@ -44,6 +44,9 @@ public:
     [[nodiscard]] Async<void> cordon(QString kubernetesNode, std::stop_token stop) const;
     /// Pods may come again, and our mark goes.
     [[nodiscard]] Async<void> uncordon(QString kubernetesNode, std::stop_token stop) const;
+    /// Writes the annotation `castello/upgrade`; an empty mark takes it away.
+    [[nodiscard]] Async<void> markUpgrade(
+        QString kubernetesNode, QString mark, std::stop_token stop) const;
     /// Evicts the pods of the scope and waits until they are gone. Cordon first. While a disruption
     /// budget forbids an eviction it is tried again, and `onProgress` is told, until `limit` of the
     /// clock's time is over: Timeout, naming what is left.

@@ -16,6 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kCordonMark = u"castello/cordoned"_s; ///< annotation of what we cordoned
+const QString kUpgradeMark = u"castello/upgrade"_s;
 
 ErrorCode codeOf(int status, bool isRead)
 {
@@ -76,6 +77,13 @@ QJsonObject cordonPatch(bool isCordoned)
         {u"spec"_s, QJsonObject {{u"unschedulable"_s, value}}}};
 }
 
+QJsonObject upgradeMarkPatch(const QString &mark)
+{
+    const QJsonObject annotations {
+        {kUpgradeMark, mark.isEmpty() ? QJsonValue() : QJsonValue(mark)}};
+    return {{u"metadata"_s, QJsonObject {{u"annotations"_s, annotations}}}};
+}
+
 KubernetesNode toKubernetesNode(const QJsonObject &object)
 {
     const QJsonObject meta = object["metadata"_L1].toObject();
@@ -87,6 +95,8 @@ KubernetesNode toKubernetesNode(const QJsonObject &object)
     result.isCordonedByUs
         = result.isUnschedulable && meta["annotations"_L1].toObject().contains(kCordonMark);
     result.kubeletVersion = status["nodeInfo"_L1]["kubeletVersion"_L1].toString();
+    result.osImage = status["nodeInfo"_L1]["osImage"_L1].toString();
+    result.upgradeMark = meta["annotations"_L1][kUpgradeMark].toString();
     result.systemUuid = QUuid::fromString(status["nodeInfo"_L1]["systemUUID"_L1].toString());
     for (const auto entry : status["addresses"_L1].toArray()) {
         const auto address = IpAddress::parse(entry["address"_L1].toString());

@@ -14,6 +14,7 @@ namespace castello {
 
 /// The merge patch that keeps new pods away, with our mark, or that takes both back.
 [[nodiscard]] QJsonObject cordonPatch(bool isCordoned);
+[[nodiscard]] QJsonObject upgradeMarkPatch(const QString &mark);
 [[nodiscard]] KubernetesNode toKubernetesNode(const QJsonObject &object);
 [[nodiscard]] KubernetesPod toKubernetesPod(const QJsonObject &object);
 

@@ -23,6 +23,8 @@ struct KubernetesNode
     QUuid systemUuid; ///< the SMBIOS UUID of its machine; null where the kubelet does not tell it
     bool isCordonedByUs = false; ///< KubernetesClient::cordon did it, no person
     QUuid labelledAs {}; ///< kMachineLabel; null = it has none
+    QString osImage {}; ///< `Talos (v1.13.9)`
+    QString upgradeMark {}; ///< see KubernetesClient::markUpgrade
     friend bool operator==(const KubernetesNode &, const KubernetesNode &) = default;
 };
 

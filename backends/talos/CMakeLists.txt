@@ -18,6 +18,7 @@ target_sources(castello_talos PRIVATE
     talosresource.cpp
     talosstate.cpp
     talostroubles.cpp
+    upgradecalls.cpp
 )
 target_link_libraries(castello_talos
     PUBLIC castello_http

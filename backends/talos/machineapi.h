@@ -6,7 +6,9 @@
 #include "backends/talos/talostypes.h"
 #include "model/health/loglines.h"
 #include "model/plan/trouble.h"
+#include "model/versions/kubernetesversions.h"
 
+#include <QJsonObject>
 #include <QUuid>
 
 #include <memory>
@@ -103,6 +105,30 @@ public:
     /// Wipes what the system disk keeps besides the machine's config, etcd's data among it, and
     /// starts the machine anew. Data disks stay as they are. Nobody is asked to take over.
     [[nodiscard]] virtual Async<void> wipeEphemeral(std::stop_token stop) const = 0;
+
+    /// Errors: also NotFound, and Unexpected with the registry's words.
+    [[nodiscard]] virtual Async<void> pullImage(
+        QString image, ImageSpace space, std::stop_token stop) const
+        = 0;
+    /// Since v1.13, for install: the name under which the machine has it. Errors: as pullImage.
+    [[nodiscard]] virtual Async<QString> pullInstaller(QString image, std::stop_token stop) const
+        = 0;
+    /// Since v1.13: writes the other slot, which the next start takes. Never twice in one boot.
+    /// After any error it may have run.
+    [[nodiscard]] virtual Async<InstallerOutcome> install(
+        QString pulled, std::stop_token stop) const
+        = 0;
+    /// Up to v1.12: the machine answers once it has the image, then drains, installs and reboots.
+    [[nodiscard]] virtual Async<void> installAndReboot(QString image, std::stop_token stop) const
+        = 0;
+    /// Without a drain.
+    [[nodiscard]] virtual Async<void> reboot(std::stop_token stop) const = 0;
+    /// Of the active config.
+    [[nodiscard]] virtual Async<KubernetesVersions> kubernetesVersions(std::stop_token stop) const
+        = 0;
+    /// Of a control plane; see ownManifests. One of them is a Secret.
+    [[nodiscard]] virtual Async<QList<QJsonObject>> bootstrapManifests(std::stop_token stop) const
+        = 0;
 
 protected:
     MachineApi() = default;

@@ -60,6 +60,16 @@ public:
     [[nodiscard]] Async<Secret> kubeconfig(std::stop_token stop) const override;
     [[nodiscard]] Async<void> wipeEphemeral(std::stop_token stop) const override;
 
+    [[nodiscard]] Async<void> pullImage(
+        QString image, ImageSpace space, std::stop_token stop) const override;
+    [[nodiscard]] Async<QString> pullInstaller(QString image, std::stop_token stop) const override;
+    [[nodiscard]] Async<InstallerOutcome> install(
+        QString pulled, std::stop_token stop) const override;
+    [[nodiscard]] Async<void> installAndReboot(QString image, std::stop_token stop) const override;
+    [[nodiscard]] Async<void> reboot(std::stop_token stop) const override;
+    [[nodiscard]] Async<KubernetesVersions> kubernetesVersions(std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<QJsonObject>> bootstrapManifests(std::stop_token stop) const override;
+
 private:
     std::shared_ptr<const TalosConnection> m_connection;
 };

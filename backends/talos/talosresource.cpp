@@ -3,7 +3,10 @@
 #include "backends/talos/talosresource.h"
 
 #include "model/base/text.h"
+#include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
+
+#include <QRegularExpression>
 
 #include <array>
 
@@ -41,6 +44,21 @@ Result<TalosResource> readTalosResource(const QString &id, const QString &yamlSp
 QString textOf(const YamlValue *value)
 {
     return value && value->isScalar() ? value->text() : QString();
+}
+
+// Source: Talos v1.14 controllers/k8s/manifest.go; others are 30 and 99, or 05 with a URL.
+QList<QJsonObject> ownManifests(const QList<TalosResource> &resources)
+{
+    static const QRegularExpression own(QStringLiteral("^[01][0-9]-[a-z-]+$"));
+    QList<QJsonObject> objects;
+    for (const TalosResource &resource : resources) {
+        if (own.match(resource.id).hasMatch()) {
+            for (const YamlValue &object : resource.spec.items()) {
+                objects.append(toJson(object).toObject());
+            }
+        }
+    }
+    return objects;
 }
 
 bool isTrue(const TalosResource &resource, QStringView key)

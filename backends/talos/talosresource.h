@@ -6,6 +6,7 @@
 #include "model/base/error.h"
 #include "model/yaml/yamlvalue.h"
 
+#include <QJsonObject>
 #include <QUuid>
 
 /// What the YAML of Talos's resources means. Key names: Talos v1.13 pkg/machinery/resources.
@@ -43,6 +44,7 @@ constexpr TalosResourceType kRoute {"network"_L1, "RouteStatuses.net.talos.dev"_
 constexpr TalosResourceType kProcessor {"hardware"_L1, "Processors.hardware.talos.dev"_L1};
 constexpr TalosResourceType kMemoryModule {"hardware"_L1, "MemoryModules.hardware.talos.dev"_L1};
 constexpr TalosResourceType kMember {"cluster"_L1, "Members.cluster.talos.dev"_L1};
+constexpr TalosResourceType kManifest {"controlplane"_L1, "Manifests.kubernetes.talos.dev"_L1};
 constexpr TalosResourceType kMachineConfig {"config"_L1, "MachineConfigs.config.talos.dev"_L1};
 
 } // namespace talosresource
@@ -71,6 +73,9 @@ struct TalosResource
 [[nodiscard]] bool isVolumeEncrypted(const TalosResource &resource);
 /// Of kExtension; the machine names extensions without their publisher.
 [[nodiscard]] bool isExtension(const TalosResource &resource, const QString &officialName);
+/// Of kManifest: the objects of those that Talos itself makes. Inline and extra manifests are left
+/// out: people bootstrap with them what Flux or Helm then owns.
+[[nodiscard]] QList<QJsonObject> ownManifests(const QList<TalosResource> &resources);
 /// Whether a key is `true`.
 [[nodiscard]] bool isTrue(const TalosResource &resource, QStringView key);
 /// The text of a key; empty when it is absent.

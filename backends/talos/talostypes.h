@@ -107,6 +107,18 @@ using TakePiece = std::function<Result<void>(QByteArrayView)>;
 /// Gives something long in pieces of at most a mebibyte; an empty one is the end.
 using GivePiece = std::function<Result<Secret>()>;
 
+/// The namespace of containerd in which an image is looked for.
+enum class ImageSpace {
+    System = 1, ///< installer, kubelet
+    Cri = 2, ///< pods
+};
+
+struct InstallerOutcome
+{
+    int exitCode = 0;
+    QString lastWords {};
+};
+
 enum class BootstrapOutcome {
     Started,
     AlreadyDone, ///< etcd has data: this machine was bootstrapped, or had joined, before

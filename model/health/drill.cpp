@@ -29,7 +29,7 @@ QString courseOf(const QList<Vitals> &samples, qsizetype which)
     if (lowest.isWhole()) {
         return Text::tr("not affected.");
     }
-    const QString low = Text::tr("as few as %1 of %2; %3 below full strength.")
+    const QString low = Text::tr("as few as %1 of %2; degraded for %3.")
                             .arg(lowest.up)
                             .arg(lowest.wanted)
                             .arg(durationText(reduced));
@@ -56,7 +56,8 @@ QString addressesLine(const Vitals &before, const Vitals &after)
                    "DHCP leases, etcd's members would have lost each other.",
               nullptr,
               int(before.addresses.size()))
-        : Text::tr("Addresses: these depend on DHCP, or did not come back with theirs: %1")
+        : Text::tr("Addresses: these machines depend on DHCP, or did not come back with their "
+                   "address: %1")
               .arg(moved.join(", "_L1));
 }
 
@@ -114,14 +115,15 @@ QString titleOf(const Drill &drill)
     case Drill::Kind::PowerCut:
         return Text::tr("%1 without power for %2").arg(drill.target, durationText(drill.duration));
     case Drill::Kind::Crash:
-        return Text::tr("%1 crashed and off for %2").arg(drill.target, durationText(drill.duration));
+        return Text::tr("%1 crashed and off for %2")
+            .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::FullDisk:
         return Text::tr("The system disk of %1 full for %2")
             .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::Dhcp:
         break;
     }
-    return Text::tr("Every host rebooted, as when DHCP hands out new addresses");
+    return Text::tr("Every host rebooted, with new DHCP leases");
 }
 
 QStringList drillReport(const Drill &drill,
@@ -135,8 +137,8 @@ QStringList drillReport(const Drill &drill,
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
     }
-    lines << (named ? Text::tr("Health: named it after %1.").arg(durationText(*named))
-                    : Text::tr("Health: named nothing new."));
+    lines << (named ? Text::tr("Health: reported the failure after %1.").arg(durationText(*named))
+                    : Text::tr("Health: reported nothing new."));
     auto end = samples.crbegin();
     while (end->isWhole() && end + 1 != samples.crend() && (end + 1)->isWhole()) {
         ++end;

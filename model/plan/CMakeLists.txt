@@ -26,5 +26,8 @@ target_sources(castello_model PRIVATE
     stepchain.cpp
     stepkinds.cpp
     trouble.cpp
+    upgrademark.cpp
+    upgraderoute.cpp
+    upgradesteps.cpp
     versionchecks.cpp
 )

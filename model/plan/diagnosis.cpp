@@ -149,8 +149,7 @@ const QList<FailureSignature> &signatures()
         {{StepKind::CordonAndDrain},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Pods cannot be evicted: a disruption budget needs more of them than run "
-                "elsewhere."),
+                "Pods cannot be evicted: it would violate a PodDisruptionBudget."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Add a machine first, or relax the budget of the pod that is named.")},
         {{StepKind::ShutDownVm},
@@ -289,7 +288,8 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
     if (known != all.end()) {
         return Diagnosis {translated(known->cause), translated(known->remedy)};
     }
-    if (error.code != ErrorCode::Timeout && error.code != ErrorCode::Unexpected) {
+    if ((error.code != ErrorCode::Timeout && error.code != ErrorCode::Unexpected)
+        || !step.version.isEmpty()) {
         return std::nullopt; // its message says what to do
     }
     return Diagnosis {

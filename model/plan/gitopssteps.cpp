@@ -16,22 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The steps that no other waits for.
-QList<StepId> lastSteps(const Plan &plan)
-{
-    QSet<StepId> waitedFor;
-    for (const Step &step : plan.steps) {
-        waitedFor.unite(QSet<StepId>(step.after.cbegin(), step.after.cend()));
-    }
-    QList<StepId> last;
-    for (const Step &step : plan.steps) {
-        if (!waitedFor.contains(step.id)) {
-            last.append(step.id);
-        }
-    }
-    return last;
-}
-
 /// So that no machine is made for a castle whose repository does not take the push.
 void orderMachinesAfter(PlanDraft &draft, const StepId &pushed)
 {

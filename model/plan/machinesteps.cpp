@@ -6,6 +6,7 @@
 #include "model/plan/changesteps.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/upgradesteps.h"
 
 #include <QCoreApplication>
 
@@ -132,8 +133,9 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         return change;
     }
     change.action = Action::Update;
-    change.attributes = differences;
-    if (vm->isRunning && remedyOf(found) == Remedy::Restart) {
+    change.attributes = upgradesOf(draft, machine) + differences;
+    if ((vm->isRunning && remedyOf(found) == Remedy::Restart)
+        || std::ranges::contains(change.attributes, u"talos"_s, &AttributeChange::attribute)) {
         change.reason = QCoreApplication::translate("castello::Planner", "is restarted");
     }
     const ObservedMachine seen = draft.world.machines.value(machine.id);

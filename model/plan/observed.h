@@ -6,6 +6,9 @@
 #include "model/doctor/fluxdoctor.h"
 #include "model/plan/filechange.h"
 #include "model/plan/hostcapacity.h"
+#include "model/plan/upgrademark.h"
+#include "model/versions/kubernetesversions.h"
+#include "model/versions/removedapis.h"
 
 #include <QDateTime>
 
@@ -154,6 +157,13 @@ struct ObservedMachine
     std::optional<bool> hasEtcdData {};
     bool isSettling = false; ///< Ready for Kubernetes, while Talos starts something again
     bool isInstalling = false; ///< answers, and may still need its ISO
+    KubernetesVersions
+        configured {}; ///< by its machine config; asked only where that is not the castle's
+    bool hasPinnedImages
+        = false; ///< of Kubernetes, by a patch, in another version than the castle's
+    QString lastTalosVersion {}; ///< as its kubelet told it, also of a machine that is away
+    UpgradeMark upgrade {};
+    QString bootId {}; ///< asked only where `upgrade` has one
     friend bool operator==(const ObservedMachine &, const ObservedMachine &) = default;
 };
 
@@ -213,6 +223,7 @@ struct ObservedGitOps
     /// The doctor's, of the repository as it will be, about items of the castle; never errors.
     QList<Diagnostic> findings {};
     QList<FluxForecast> forecasts {};
+    QList<RemovedApiUse> removedApis {}; ///< that the castle's Kubernetes lacks
     friend bool operator==(const ObservedGitOps &, const ObservedGitOps &) = default;
 };
 
@@ -242,6 +253,7 @@ struct ObservedWorld
     /// Where the castle's own balancer is reached; empty = it has none.
     QString endpoint {};
     QList<ObservedTask> tasks; ///< oldest first; not all, where the token may not see them
+    QList<RemovedApiUse> removedApis {}; ///< asked only before an upgrade of Kubernetes
     friend bool operator==(const ObservedWorld &, const ObservedWorld &) = default;
 };
 

@@ -102,7 +102,8 @@ QString title(const Step &step)
         }
         return QCoreApplication::translate("castello::Step", rowOf(step.kind).title);
     };
-    return text().arg(step.subject);
+    const QString form = text();
+    return form.contains(u"%2") ? form.arg(step.subject, step.version) : form.arg(step.subject);
 }
 
 bool Plan::hasChanges() const

@@ -43,6 +43,8 @@ struct Step
     QStringList locks;
     std::chrono::seconds expected {5}; ///< for the progress display and the critical path
     std::chrono::seconds deadline {300}; ///< the step is given up after this long
+    QString version {}; ///< of Talos or Kubernetes, to which an upgrade goes; its id ends in `@`
+                        ///< and that
     friend bool operator==(const Step &, const Step &) = default;
 };
 

@@ -112,6 +112,21 @@ void PlanDraft::sortSteps()
     plan.steps += waiting; // what is left is a cycle; checkPlan will say so
 }
 
+QList<StepId> lastSteps(const Plan &plan)
+{
+    QSet<StepId> waitedFor;
+    for (const Step &step : plan.steps) {
+        waitedFor.unite(QSet<StepId>(step.after.cbegin(), step.after.cend()));
+    }
+    QList<StepId> last;
+    for (const Step &step : plan.steps) {
+        if (!waitedFor.contains(step.id)) {
+            last.append(step.id);
+        }
+    }
+    return last;
+}
+
 StepId stepId(StepKind kind, const QString &subject)
 {
     return toString(kind) + u'/' + subject;

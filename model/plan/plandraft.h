@@ -82,6 +82,8 @@ private:
     QSet<QUuid> m_touched;
 };
 
+/// The steps that no other waits for.
+[[nodiscard]] QList<StepId> lastSteps(const Plan &plan);
 /// `create-vm/worker-4`
 [[nodiscard]] StepId stepId(StepKind kind, const QString &subject);
 /// A step with the times of its kind.

@@ -51,6 +51,9 @@ QJsonObject toJson(const Step &step)
     if (!step.original.isEmpty()) {
         object.insert(u"template"_s, idToJson(step.original));
     }
+    if (!step.version.isEmpty()) {
+        object.insert(u"version"_s, step.version);
+    }
     if (!step.storages.isEmpty()) {
         object.insert(u"storages"_s, QJsonArray::fromStringList(step.storages));
     }
@@ -212,6 +215,9 @@ Step readStep(const QJsonValue &value, QString &fault)
     }
     if (reader.has(u"template"_s)) {
         step.original = reader.id(u"template"_s);
+    }
+    if (reader.has(u"version"_s)) {
+        step.version = reader.text(u"version"_s);
     }
     if (reader.has(u"storages"_s)) {
         step.storages = reader.texts(u"storages"_s);

@@ -12,6 +12,7 @@
 #include "model/plan/plannotes.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/upgradesteps.h"
 #include "model/plan/versionchecks.h"
 
 #include <QSet>
@@ -156,6 +157,9 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     orderSuccessors(draft);
     addChanges(draft);
     addEtcdSnapshot(draft);
+    if (auto upgrades = addUpgrades(draft); !upgrades) {
+        return std::unexpected(std::move(upgrades).error());
+    }
     addGitOps(draft);
     addKeeping(draft);
     addMachineChanges(draft);

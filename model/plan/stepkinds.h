@@ -46,6 +46,14 @@ enum class StepKind {
     StopVm,
     DestroyVm,
     DeleteResource,
+    PullInstaller, ///< so that a registry that is away stops an upgrade before anything is drained
+    UpgradeTalos, ///< drain, install, reboot, until the machine answers in that version
+    PullKubernetes,
+    UpgradeApiServer,
+    UpgradeControllers, ///< controller manager and scheduler
+    UpgradeKubelet,
+    SyncManifests, ///< kube-proxy, CoreDNS and flannel follow; without a version it ends the
+                   ///< upgrade
 };
 
 /// Everything that is said of a kind of step.
@@ -53,7 +61,7 @@ struct StepKindRow
 {
     StepKind kind;
     const char *name; ///< stable, as in step ids: `create-vm`
-    const char *title; ///< to be translated in the context `castello::Step`; %1 is the subject
+    const char *title; ///< to be translated in the context `castello::Step`; %1 subject, %2 version
     std::chrono::seconds expected; ///< on the machines that we know
     std::chrono::seconds deadline; ///< then it is given up
 };

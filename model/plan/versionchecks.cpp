@@ -6,7 +6,7 @@
 #include "model/generate/flux/charts.h"
 #include "model/generate/talos/schematic.h"
 #include "model/generate/talos/taloscontract.h"
-#include "model/versions/catalogue.h"
+#include "model/plan/upgraderoute.h"
 
 #include <algorithm>
 
@@ -33,35 +33,6 @@ bool changesPodNetwork(const Castle &castle, const QStringList &settings)
     return !isOtherForm(settings) && (settings.contains("cni"_L1) || losesFlannel || movesPods);
 }
 
-QStringList talosPath(const PlanDraft &draft, const Machine &machine)
-{
-    return catalogue(Product::Talos)
-        .path(draft.world.machines.value(machine.id).talosVersion, draft.castle.versions.talos);
-}
-
-/// What to know before upgradeCommand() is run: the releases after it, and known faults on the way.
-QStringList upgradeRemarks(const PlanDraft &draft, const Machine &machine)
-{
-    const ProductVersions &talos = catalogue(Product::Talos);
-    const QStringList path = talosPath(draft, machine);
-    QStringList remarks;
-    if (path.size() > 1) {
-        remarks.append(
-            Text::tr("Talos goes one minor version at a time: %1").arg(path.join(u" → ")));
-    }
-    const ObservedMachine seen = draft.world.machines.value(machine.id);
-    const bool isEncrypted
-        = seen.hasEncryptedDisk.value_or(!draft.castle.cluster.diskEncryption.isEmpty());
-    for (const QString &release : path) {
-        for (const Advisory &advisory : talos.advisoriesOf(release, {u"encryptedUpgrade"_s})) {
-            if (isEncrypted && isOlderVersion(seen.talosVersion, advisory.from)) {
-                remarks.append(talos.describe(release, advisory));
-            }
-        }
-    }
-    return remarks;
-}
-
 void addGrowthNotes(PlanDraft &draft, const Machine &machine)
 {
     const ProductVersions &talos = catalogue(Product::Talos);
@@ -79,7 +50,10 @@ void addGrowthNotes(PlanDraft &draft, const Machine &machine)
 QString upgradeCommand(const PlanDraft &draft, const Machine &machine)
 {
     Castle next = draft.castle;
-    next.versions.talos = talosPath(draft, machine).first();
+    next.versions.talos = catalogue(Product::Talos)
+                              .path(draft.world.machines.value(machine.id).talosVersion,
+                                  draft.castle.versions.talos)
+                              .first();
     const IpAddress address
         = draft.world.machines.value(machine.id).address.value_or(machine.address());
     return u"talosctl upgrade --nodes %1 --image %2"_s.arg(
@@ -97,33 +71,17 @@ Result<void> requireReachableVersions(const PlanDraft &draft)
         if (contract && minorVersion(seen.talosVersion)
             && !contract->isUnderstoodBy(seen.talosVersion)) {
             return failure(ErrorCode::Conflict,
-                Text::tr("%1 runs Talos %2, which cannot read configs of contract %3; write the "
-                         "old versions.contract again, or first upgrade every machine: “%4”")
-                    .arg(machine.name,
-                        seen.talosVersion,
-                        contract->name(),
-                        upgradeCommand(draft, machine)),
-                upgradeRemarks(draft, machine).join(u"; "));
+                Text::tr("%1 runs Talos %2, which cannot read configs of contract %3; deploy the "
+                         "new versions.talos with the old versions.contract first, then raise that")
+                    .arg(machine.name, seen.talosVersion, contract->name()));
         }
-        if (isOlderVersion(wanted, seen.kubernetesVersion)) {
-            return failure(ErrorCode::Conflict,
-                Text::tr("%1 runs Kubernetes %2, and the castle names the older %3, to which a "
-                         "cluster cannot go back; write %2 as versions.kubernetes")
-                    .arg(machine.name, seen.kubernetesVersion, wanted));
-        }
-        if (!seen.kubernetesVersion.isEmpty() && seen.kubernetesVersion != wanted) {
-            return failure(ErrorCode::Conflict,
-                Text::tr(
-                    "%1 runs Kubernetes %2, and the castle names %3. A cluster that lives gets "
-                    "another version by “talosctl upgrade-k8s --to %4”, one minor version at "
-                    "a time; do that, then deploy, or write the old version again")
-                    .arg(machine.name,
-                        seen.kubernetesVersion,
-                        wanted,
-                        catalogue(Product::Kubernetes)
-                            .path(seen.kubernetesVersion, wanted)
-                            .first()
-                            .mid(1)));
+        for (const QString &living : {seen.configured.apiServer, seen.kubernetesVersion}) {
+            if (isOlderVersion(wanted, living)) {
+                return failure(ErrorCode::Conflict,
+                    Text::tr("%1 runs Kubernetes %2, and the castle names the older %3, to which a "
+                             "cluster cannot go back; write %2 as versions.kubernetes")
+                        .arg(machine.name, living, wanted));
+            }
         }
         if (!seen.missingExtensions.isEmpty()) {
             return failure(ErrorCode::Conflict,
@@ -253,7 +211,10 @@ void addVersionNotes(PlanDraft &draft)
     const Machine *first = nullptr;
     for (const Machine &machine : std::as_const(draft.wanted)) {
         const QString version = draft.world.machines.value(machine.id).talosVersion;
-        if (!version.isEmpty() && version != draft.castle.versions.talos) {
+        const bool isUpgraded = !livingTalos(draft, machine).isEmpty()
+            && isOlderVersion(version, draft.castle.versions.talos);
+        if (!version.isEmpty() && version != draft.castle.versions.talos && !isUpgraded
+            && !draft.isRemade(machine.id)) {
             others.append(u"%1 (%2)"_s.arg(machine.name, version));
             first = first == nullptr ? &machine : first;
         }
@@ -268,7 +229,6 @@ void addVersionNotes(PlanDraft &draft)
                 .arg(draft.castle.versions.talos,
                     others.join(", "_L1),
                     upgradeCommand(draft, *first)));
-        draft.plan.notes += upgradeRemarks(draft, *first);
     }
 }
 

@@ -9,8 +9,8 @@
 
 namespace castello {
 
-/// Errors: Conflict, with the command that does it, when the castle wants another Kubernetes, a
-/// contract that a machine cannot read, or a system extension that a machine's Talos lacks.
+/// Errors: Conflict when the castle wants an older Kubernetes, a contract that a machine cannot
+/// read, or a system extension that a machine's Talos lacks.
 [[nodiscard]] Result<void> requireReachableVersions(const PlanDraft &draft);
 
 /// Errors: Conflict when Longhorn or Cilium would skip a minor version, which neither supports.
@@ -27,7 +27,8 @@ namespace castello {
 /// Another address of the server that keeps the keys of disks.
 void addEncryptionNote(PlanDraft &draft);
 
-/// Machines that run another Talos than the castle names.
+/// Machines that run another Talos than the castle names, and are not upgraded: newer or adopted
+/// ones.
 void addVersionNotes(PlanDraft &draft);
 
 } // namespace castello

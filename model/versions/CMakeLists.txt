@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     catalogue.cpp
+    kubernetesversions.cpp
     locks.cpp
+    offers.cpp
+    removedapis.cpp
     talosrelease.cpp
 )
 qt_add_resources(castello_model versions PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources

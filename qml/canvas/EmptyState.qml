@@ -58,7 +58,7 @@ Column {
         font.pixelSize: Theme.textSize
         horizontalAlignment: Text.AlignHCenter
         lineHeight: 1.25
-        text: root.isReadable ? qsTr("Begin in one of these ways, or click the tiles of the palette.") : qsTr("Problems shows what is wrong. Fix it in the text, and the castle is drawn here.")
+        text: root.isReadable ? qsTr("Begin in one of these ways (Enter takes the first), or click the tiles of the palette.") : qsTr("Problems shows what is wrong. Fix it in the text, and the castle is drawn here.")
         width: root.width
         wrapMode: Text.WordWrap
         Accessible.ignored: true

@@ -3,7 +3,7 @@
 #
 # A home lab: one Proxmox host, three control planes, three workers, Longhorn, Flux.
 # Rehearse it without any hardware:  castello rehearse THIS-FILE
-# Real use needs an id (castello new gives one) and your own name, addresses, hosts and storages.
+# Real use needs an id (castello new makes one) and your own name, addresses, hosts and storages.
 apiVersion: castello/v1
 kind: Castle
 metadata:

@@ -27,6 +27,7 @@ castello_add_acceptance_test(tst_portal)
 castello_add_acceptance_test(tst_ownsources)
 castello_add_acceptance_test(tst_report)
 castello_add_acceptance_test(tst_doctorcommand)
+castello_add_acceptance_test(tst_upgrading)
 
 # Thirty kills at seeded moments; ./dev soak does one after every event.
 add_test(NAME tst_killanywhere COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/soak/kill_anywhere.py

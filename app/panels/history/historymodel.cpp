@@ -27,7 +27,8 @@ QString stepTitle(const StepId &id)
     }
     Step step;
     step.kind = *kind;
-    step.subject = id.sliced(slash + 1);
+    step.subject = id.sliced(slash + 1).section(u'@', 0, 0);
+    step.version = id.section(u'@', 1);
     return title(step);
 }
 

@@ -8,6 +8,7 @@
 #include "model/edit/itempath.h"
 #include "model/generate/talos/talospatch.h"
 #include "model/providers/providerkind.h"
+#include "model/versions/offers.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -162,6 +163,19 @@ QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)
         {Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id), true}};
 }
 
+QList<InspectorFact> castleFacts(const Castle &castle)
+{
+    QList<InspectorFact> facts;
+    for (const VersionOffer &offer : versionOffers(castle)) {
+        facts.append({offer.title, Text::tr("%1 is available").arg(offer.offered)});
+    }
+    facts.append({Text::tr("Identity"),
+        castle.id ? castle.id->toString(QUuid::WithoutBraces)
+                  : Text::tr("none yet; “Save as” gives one"),
+        true});
+    return facts;
+}
+
 QList<InspectorFact> serviceFacts(const LiveState &live, const QString &item)
 {
     const ItemState state = live.stateOfService(item);
@@ -189,10 +203,7 @@ QList<InspectorFact> factsOf(const Castle &castle, const LiveState &live, const 
     case ItemKind::Group:
         return groupFacts(castle, path.section(u'.', 1));
     case ItemKind::Castle:
-        return {{Text::tr("Identity"),
-            castle.id ? castle.id->toString(QUuid::WithoutBraces)
-                      : Text::tr("none yet; “Save as” gives one"),
-            true}};
+        return castleFacts(castle);
     default:
         return serviceFacts(live, path);
     }

@@ -31,7 +31,6 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
           {QString(), u"Deployment"_s, toText(HealthState::Progressing), u"00 h 00 min"_s}))
     , m_details(new RowDetails(u"healthDetails"_s, tr("Cause, consequence and remedy")))
 {
-    m_table->setTextElideMode(Qt::ElideMiddle); // names differ at their ends
     m_summary->setObjectName(u"healthSummary"_s);
     m_summary->setTextFormat(Qt::PlainText);
     m_summary->setProperty("role", u"title"_s);

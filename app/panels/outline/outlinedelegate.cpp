@@ -53,8 +53,9 @@ void paintTexts(QPainter *painter, QRect line, const QModelIndex &index)
         line.setLeft(line.left() + metrics.horizontalAdvance(text) + Theme::instance()->gap());
     };
     paintText(index.data().toString(), palette.text);
-    if (line.width() > kGlyph) {
-        paintText(index.data(OutlineModel::DetailRole).toString(), palette.textMuted);
+    if (const QString detail = index.data(OutlineModel::DetailRole).toString();
+        metrics.horizontalAdvance(detail) <= line.width()) { // half an address says nothing
+        paintText(detail, palette.textMuted);
     }
 }
 

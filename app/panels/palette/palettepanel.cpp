@@ -5,13 +5,19 @@
 #include "app/panels/palette/palettetile.h"
 #include "qml/theme/theme.h"
 
+#include <QApplication>
 #include <QGridLayout>
+#include <QKeyEvent>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+constexpr int kColumns = 2; ///< so the tile beside another is at `place ^ 1`
+}
 
 PalettePanel::PalettePanel(Workspace *workspace, QWidget *parent)
     : QWidget(parent)
@@ -51,7 +57,8 @@ void PalettePanel::makeGrid()
 void PalettePanel::addTile(PaletteTile *tile)
 {
     const int place = int(m_tiles.size());
-    m_grid->addWidget(tile, place / 2, place % 2);
+    m_grid->addWidget(tile, place / kColumns, place % kColumns);
+    tile->installEventFilter(this);
     m_tiles.append(tile);
     connect(tile, &PaletteTile::dragged, this, &PalettePanel::tileDragged);
     connect(tile, &PaletteTile::dropped, this, &PalettePanel::tileDropped);
@@ -62,7 +69,11 @@ void PalettePanel::addTile(PaletteTile *tile)
 /// What cannot be added now says why.
 void PalettePanel::offer()
 {
-    PaletteTile *before = nullptr; // the last one that can be added
+    const qsizetype focused = m_tiles.indexOf(QApplication::focusWidget());
+    if (focused >= 0) {
+        m_tiles[focused]
+            ->clearFocus(); // handed on by Qt, it would scroll the tiles under the pointer
+    }
     for (PaletteTile *tile : std::as_const(m_tiles)) {
         QString reason;
         if (!m_workspace->session.isReadable()) {
@@ -71,12 +82,47 @@ void PalettePanel::offer()
             !added) {
             reason = added.error().message;
         }
-        if (!reason.isEmpty() && tile->hasFocus() && before != nullptr) {
-            before->setFocus(); // handed on by Qt, it would scroll the tiles under the pointer
-        }
         tile->setReason(reason);
-        before = reason.isEmpty() ? tile : before;
     }
+    if (focused >= 0) {
+        focusFirstOf({focused,
+            focused ^ 1,
+            focused + kColumns,
+            (focused ^ 1) + kColumns,
+            focused - kColumns,
+            (focused ^ 1) - kColumns,
+            0});
+    }
+}
+
+PaletteTile *PalettePanel::focusFirstOf(const QList<qsizetype> &places)
+{
+    for (const qsizetype place : places) {
+        if (PaletteTile *tile = m_tiles.value(place); tile != nullptr && tile->isEnabled()) {
+            tile->setFocus();
+            return tile;
+        }
+    }
+    return nullptr;
+}
+
+// Up and down go by rows, and change the column only where the tile there cannot be added.
+bool PalettePanel::eventFilter(QObject *watched, QEvent *event)
+{
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+    if (key != Qt::Key_Up && key != Qt::Key_Down) {
+        return QWidget::eventFilter(watched, event);
+    }
+    const qsizetype step = key == Qt::Key_Up ? -kColumns : kColumns;
+    QList<qsizetype> places;
+    for (qsizetype at = m_tiles.indexOf(watched) + step; at >= 0 && at <= m_tiles.size();
+        at += step) {
+        places << at << (at ^ 1);
+    }
+    if (PaletteTile *tile = focusFirstOf(places)) {
+        findChild<QScrollArea *>()->ensureWidgetVisible(tile, 0, 0);
+    }
+    return true;
 }
 
 } // namespace castello

@@ -26,10 +26,15 @@ Q_SIGNALS:
     void tileDragged(castello::PaletteKind kind, const QPoint &global);
     void tileDropped(castello::PaletteKind kind, const QPoint &global);
     void tileDragCancelled();
-    /// To be added without a place: by key, double click or a screen reader.
+    /// To be added without a place: by key, click or a screen reader.
     void tileChosen(castello::PaletteKind kind);
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
+    /// Of those that can be added; null when there is none.
+    PaletteTile *focusFirstOf(const QList<qsizetype> &places);
     void makeGrid();
     void addTile(PaletteTile *tile);
     void offer();

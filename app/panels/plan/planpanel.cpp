@@ -4,12 +4,12 @@
 
 #include "app/panels/plan/plandelegate.h"
 #include "app/panels/plan/planmodel.h"
-#include "model/base/duration.h"
 #include "app/widgets/elidedlabel.h"
 #include "app/widgets/emptypage.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/noticebar.h"
 #include "app/widgets/style/appstyle.h"
+#include "model/base/duration.h"
 #include "model/edit/itempath.h"
 #include "model/plan/plantime.h"
 #include "qml/theme/theme.h"
@@ -75,7 +75,8 @@ QWidget *PlanPanel::makeBar()
     m_outdated->tell(u"warning"_s,
         IconTint::Warning,
         {tr("This plan is out of date"),
-            tr("The castle or the cluster has changed since. It is shown, but cannot be run.")});
+            tr("The castle or the cluster has changed since this plan was made. The plan is shown, "
+               "but cannot be run.")});
     QPushButton *again = m_outdated->addButton(u"planAgain"_s, tr("&Plan again"));
     connect(again, &QPushButton::clicked, this, &PlanPanel::planAgain);
     auto *bar = new QWidget;

@@ -93,9 +93,8 @@ FileContent diskDifference(
 FileContent deployDifference(const PreviewState &state, const QString &path)
 {
     if (!state.deployed) {
-        return onlyNote(Text::tr(
-            "No deploy from this computer is there to compare with. After a deploy, this shows "
-            "what has changed since."));
+        return onlyNote(Text::tr("There is no deploy from this computer to compare with. After a "
+                                 "deploy, this shows what has changed since."));
     }
     switch (state.changeOf(path, Baseline::Deploy)) {
     case ChangeMark::None:

@@ -4,6 +4,7 @@
 
 #include "backends/engine/health/healthwatch.h"
 #include "model/edit/itempath.h"
+#include "model/generate/storagemachines.h"
 #include "qml/workspace/selection.h"
 
 #include <QLocale>
@@ -18,6 +19,8 @@ struct WatchShare
 };
 
 namespace {
+
+const QString kLonghornItem = QStringLiteral("components.longhorn");
 
 using TellNews = std::function<void(const HealthNews &)>;
 
@@ -111,7 +114,7 @@ QString CastleMonitor::summary() const
 {
     switch (m_phase) {
     case Phase::NotDeployed:
-        return m_run->waitsForValidCastle() ? tr("Not watched while the castle has errors.")
+        return m_run->waitsForValidCastle() ? tr("Not monitored while the castle has errors.")
                                             : HealthReport().summary();
     case Phase::Looking:
         return tr("Checking the castle…");
@@ -197,7 +200,7 @@ void CastleMonitor::take(const HealthNews &news)
     if (isFirst) {
         m_health.reset(news.changes.changed, news.report.time);
         m_events.setLabTime(m_run->clockFactor() > 1);
- m_events.reset(news.events);
+        m_events.reset(news.events);
     } else {
         const bool isNewsToDraw
             = std::ranges::any_of(news.changes.changed, [this](const HealthItem &item) {
@@ -349,6 +352,11 @@ void CastleMonitor::drawTroubles()
     for (const HealthItem &item : troubles) {
         for (const QString &path : pathsShowing(item)) {
             states.insert(path, states.value(path, drawnAs(item.state)));
+        }
+    }
+    for (const Machine &machine : states.isEmpty() ? QList<Machine>() : storageMachines(m_castle)) {
+        if (states.value(machinePath(machine)) == ItemState::Failed) { // and with it its replicas
+            states.insert(kLonghornItem, states.value(kLonghornItem, ItemState::Degraded));
         }
     }
     m_live->setTroubles(states, int(troubles.size()), m_castle);

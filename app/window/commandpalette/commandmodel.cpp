@@ -26,20 +26,25 @@ bool isDrastic(const QAction *action)
 }
 
 constexpr int kNotMeant = -1; ///< a score
-constexpr int kWholeWords = 1000; ///< more, for a text that begins with what was typed
+constexpr int kWholeWords = 1000; ///< more, for a text that has the word; twice if it begins so
 
 std::optional<int> scoreOf(const QAction *action, const QString &typed)
 {
     const QString text = plainText(action);
     if (!text.startsWith(typed, Qt::CaseInsensitive)) {
-        return isDrastic(action) ? std::nullopt : fuzzyScore(typed, text);
+        const bool hasWord = text.split(u' ').contains(typed, Qt::CaseInsensitive);
+        return isDrastic(action) ? std::nullopt : fuzzyScore(typed, text).transform([&](int score) {
+            return score + (hasWord ? kWholeWords : 0);
+        });
     }
     const bool endsAtAWord
         = !typed.isEmpty() && (text.size() == typed.size() || !text.at(typed.size()).isLetter());
     if (!endsAtAWord && isDrastic(action)) {
         return kNotMeant;
     }
-    return fuzzyScore(typed, text).value_or(0) + (endsAtAWord ? kWholeWords : 0);
+    // What cannot be used now gives way to what can, unless all of it was typed.
+    const bool isMeant = action->isEnabled() || text.size() == typed.size();
+    return fuzzyScore(typed, text).value_or(0) + (endsAtAWord && isMeant ? 2 * kWholeWords : 0);
 }
 
 } // namespace
@@ -72,7 +77,8 @@ void CommandModel::search(const QString &typed)
         }
     }
     std::ranges::stable_sort(hits, [](const Hit &a, const Hit &b) {
-        return std::tuple(-a.score, !a.action->isEnabled(), a.age) < std::tuple(-b.score, !b.action->isEnabled(), b.age);
+        return std::tuple(-a.score, !a.action->isEnabled(), a.age)
+            < std::tuple(-b.score, !b.action->isEnabled(), b.age);
     });
     m_isFirstMeant = !hits.isEmpty() && hits.first().score != kNotMeant;
     beginResetModel();

@@ -52,6 +52,9 @@ FluxCommands::FluxCommands(
     const auto follow = [this] { followState(); };
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);
     connect(&workspace->live, &LiveState::worldChanged, this, follow);
+    connect(&workspace->run, &RunController::castleChanged, this, [this] {
+        m_messages->dismiss(kFluxMessage);
+    });
     connect(&workspace->run, &RunController::activityChanged, this, follow);
     followState();
 }
@@ -111,11 +114,11 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
         return;
     }
     const QString all = names.join(", "_L1);
-    const bool isAsInGit = wanted == FluxOrder::Reconcile || wanted == FluxOrder::Compare;
-    const QString text = isAsInGit     ? tr("Reconciled: %1").arg(all)
-        : wanted == FluxOrder::Suspend ? tr("Suspended: %1").arg(all)
-                                       : tr("Resumed: %1").arg(all);
-    m_messages->post({kFluxMessage, Message::Kind::Success, text, {}});
+    const QString text = wanted == FluxOrder::Compare ? tr("In sync with Git: %1").arg(all)
+        : wanted == FluxOrder::Reconcile              ? tr("Reconciled: %1").arg(all)
+        : wanted == FluxOrder::Suspend                ? tr("Suspended: %1").arg(all)
+                                                      : tr("Resumed: %1").arg(all);
+    m_messages->post({kFluxMessage, Message::Kind::Success, text, {}, true});
     m_workspace->run.refresh();
 }
 

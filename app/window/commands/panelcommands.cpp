@@ -7,6 +7,7 @@
 
 #include <QApplication>
 #include <QDockWidget>
+#include <QLabel>
 
 #include <algorithm>
 
@@ -54,6 +55,16 @@ PanelCommands::PanelCommands(
             letters.contains(panel) ? Qt::CTRL | Qt::SHIFT | letters[panel]
                                     : Qt::ALT | Qt::Key(Qt::Key_0 + number++),
             [this, panel] { m_workbench->goTo(panel); });
+        if (auto *caption
+            = dock == nullptr ? nullptr : qobject_cast<QLabel *>(dock->titleBarWidget())) {
+            const QAction *go = actions->action(u"go."_s + panel);
+            const auto showKey = [caption, go, title] {
+                caption->setText(
+                    u"%1   %2"_s.arg(title, go->shortcut().toString(QKeySequence::NativeText)));
+            };
+            showKey();
+            connect(go, &QAction::changed, caption, showKey);
+        }
     }
 }
 

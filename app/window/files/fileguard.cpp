@@ -51,7 +51,9 @@ void FileGuard::askAboutConflict()
     const bool isModified = m_session->isModified();
     m_messages->post({kMessage,
         Message::Kind::Warning,
-        isModified ? tr("“%1” was changed by another program, and here too. Keep which?").arg(name)
+        isModified ? tr("“%1” was changed by another program, and here too. Which version do you "
+                        "want to keep?")
+                         .arg(name)
                    : tr("“%1” was changed by another program.").arg(name),
         {
             {u"reloadButton"_s,

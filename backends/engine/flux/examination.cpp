@@ -22,6 +22,7 @@ void examineUpdate(const Site &site,
         return;
     }
     seen.reasons = reasonsOfChanges(site.castle, before, *files);
+    seen.removedApis = findInFiles(apisRemovedBetween({}, site.castle.versions.kubernetes), *files);
     const FluxExamination found = examineFlux(*files, clusterFolder(site.castle));
     seen.forecasts = found.forecasts;
     for (const FluxFinding &finding : found.findings) {

@@ -68,6 +68,19 @@ Async<QString> longhornVolumes(KubernetesObjects objects, std::stop_token stop)
     co_return names.isEmpty() ? Text::tr("no volume") : names.join(", "_L1);
 }
 
+Async<QStringList> volumesLackingReplicas(KubernetesObjects objects, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(volumes, objects.list({kLonghorn, u"Volume"_s, kSpace}, stop));
+    QStringList names;
+    for (const QJsonObject &volume : std::as_const(volumes)) {
+        const QString robustness = volume[u"status"][u"robustness"].toString();
+        if (robustness == u"degraded" || robustness == u"faulted") {
+            names.append(nameOf(volume));
+        }
+    }
+    co_return names;
+}
+
 Async<bool> hasOldLonghornApi(KubernetesObjects objects, std::stop_token stop)
 {
     const KubernetesRef kind {u"apiextensions.k8s.io/v1"_s, u"CustomResourceDefinition"_s};

@@ -24,6 +24,10 @@ namespace castello {
 /// 1.10 stops. Source: longhorn/longhorn#11886 and #12812.
 [[nodiscard]] Async<bool> hasOldLonghornApi(KubernetesObjects objects, std::stop_token stop);
 
+/// Those that are degraded or faulted, by claim and size; none where there is no Longhorn.
+[[nodiscard]] Async<QStringList> volumesLackingReplicas(
+    KubernetesObjects objects, std::stop_token stop);
+
 /// Everything that is lost without it, by claim and size, translated.
 [[nodiscard]] Async<QString> longhornVolumes(KubernetesObjects objects, std::stop_token stop);
 

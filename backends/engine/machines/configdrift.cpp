@@ -22,6 +22,8 @@ struct Comparison
     QStringList changedSettings {};
     QStringList missingExtensions {};
     std::optional<bool> hasEncryptedDisk {};
+    KubernetesVersions configured {};
+    bool hasPinnedImages = false;
 };
 
 Async<QStringList> findMissingExtensions(
@@ -66,17 +68,33 @@ Async<Comparison> compareConfig(
     ClusterPointer cluster, Machine machine, bool answers, std::stop_token stop)
 {
     const auto claim = cluster->vms.value(machine.id).claim;
-    const auto config = cluster->machineConfig(machine);
+    const QString &wanted = cluster->castle.versions.kubernetes;
+    auto config = cluster->machineConfig(machine, KubernetesVersions().orElse(wanted));
     if (!claim || !claim->hasConfig() || !config) {
         co_return Comparison {}; // it gets its config yet, or nobody knows what it was given
+    }
+    const QString text = QString::fromUtf8(config->content);
+    const bool hasPinnedImages = namesOtherKubernetes(text, wanted);
+    const MachineApiPointer talos = cluster->runningTalos(machine);
+    KubernetesVersions configured;
+    if (configDigestOf(config->content)
+        != claim->configDigest) { // the version is an upgrade's matter
+        if (answers) {
+            configured = (co_await talos->kubernetesVersions(stop)).value_or(configured);
+        }
+        config = cluster->machineConfig(machine, configured);
+    } else if (!hasPinnedImages) {
+        configured = kubernetesVersionsIn(text);
     }
     const bool isAsNoted = configDigestOf(config->content) == claim->configDigest;
     const Config asNoted = isAsNoted ? Config::Current : Config::Outdated;
     if (!answers) {
-        co_return Comparison {asNoted};
+        co_return Comparison {
+            .config = asNoted, .configured = configured, .hasPinnedImages = hasPinnedImages};
     }
-    const MachineApiPointer talos = cluster->runningTalos(machine);
     CASTELLO_CO_TRY(compared, askMachine(talos, Secret(config->content), asNoted, stop));
+    compared.configured = configured;
+    compared.hasPinnedImages = hasPinnedImages;
     if (compared.config != Config::Current) {
         const Schematic needed
             = schematicOf(cluster->castle, {}); // machines work without their platform's
@@ -111,6 +129,8 @@ Async<void> compareConfigs(ClusterPointer cluster, ObservedWorld *world, std::st
         seen.changedSettings = compared.at(i)->changedSettings;
         seen.missingExtensions = compared.at(i)->missingExtensions;
         seen.hasEncryptedDisk = compared.at(i)->hasEncryptedDisk;
+        seen.configured = compared.at(i)->configured;
+        seen.hasPinnedImages = compared.at(i)->hasPinnedImages;
     }
     co_return {};
 }

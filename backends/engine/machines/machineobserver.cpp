@@ -133,6 +133,8 @@ Async<void> observeKubernetes(ClusterPointer cluster, ObservedWorld *world, std:
         it->isKubernetesNode = true;
         it->isCordonedByUs = found.isCordonedByUs;
         it->kubernetesVersion = found.kubeletVersion;
+        it->lastTalosVersion = found.osImage.section(u'(', 1).section(u')', 0, 0);
+        it->upgrade = UpgradeMark::parse(found.upgradeMark);
         if (found.isReady) {
             ready.append(it.key());
         }

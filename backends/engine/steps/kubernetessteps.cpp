@@ -170,7 +170,7 @@ Async<QString> cordonAndDrain(
     }
     const auto progress = [context](const DrainProgress &drain) {
         context->report(drain.blockedPod.isEmpty()
-                ? Text::tr("%1 pods to be evicted").arg(drain.remaining)
+                ? Text::tr("pods to be evicted (%1 left)").arg(drain.remaining)
                 : Text::tr("%1 to be allowed to leave: %2").arg(drain.blockedPod, drain.reason));
     };
     const DrainScope scope = cluster->findMachine(*step.machine) != nullptr

@@ -40,6 +40,12 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> updateConfig(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+/// The same with these versions of Kubernetes, and not those that the machine has.
+[[nodiscard]] Async<QString> sendConfig(ClusterPointer cluster,
+    Step step,
+    KubernetesVersions kubernetes,
+    StepNotes *context,
+    std::stop_token stop);
 
 // etcdsteps.cpp
 [[nodiscard]] Async<QString> bootstrap(
@@ -88,6 +94,21 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
 [[nodiscard]] Async<QString> removeLonghorn(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
+// talosupgrade.cpp
+[[nodiscard]] Async<QString> pullInstaller(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> upgradeTalos(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+
+// kubernetesupgrade.cpp
+[[nodiscard]] Async<QString> pullKubernetes(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+/// API server, controllers or kubelet, by the kind of the step.
+[[nodiscard]] Async<QString> upgradeKubernetesPart(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> syncManifests(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+
 /// Whether an error is one that waiting may cure while a machine comes up.
 [[nodiscard]] bool mayPass(const Error &error);
 /// Names the condition that a machine is waited for; from the time on when that takes longer than
@@ -100,5 +121,22 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
     std::stop_token stop);
 /// The address of the step's machine. Errors: NotFound.
 [[nodiscard]] Result<IpAddress> addressOf(const Cluster &cluster, const Step &step);
+/// Errors: NotFound.
+[[nodiscard]] Result<Machine> plannedMachine(const Cluster &cluster, const Step &step);
+
+/// Asks again while the error may pass, for some three minutes.
+template <class T>
+[[nodiscard]] Async<T> persist(
+    ClusterPointer cluster, std::function<Async<T>()> ask, std::stop_token stop)
+{
+    constexpr int kMostAttempts = 90;
+    for (int attempt = 0;; ++attempt) {
+        auto answer = co_await ask();
+        if (answer || !mayPass(answer.error()) || attempt == kMostAttempts) {
+            co_return answer;
+        }
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
+    }
+}
 
 } // namespace castello::steps

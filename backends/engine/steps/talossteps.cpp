@@ -24,16 +24,6 @@ Async<void> checkIdentity(MachineApiPointer talos, Machine machine, std::stop_to
     co_return requirePlannedMachine(machine, {uuid, links, disks});
 }
 
-Result<Machine> plannedMachine(const Cluster &cluster, const Step &step)
-{
-    const Machine *machine = step.machine ? cluster.findMachine(*step.machine) : nullptr;
-    if (!machine) {
-        return failure(ErrorCode::NotFound,
-            Text::tr("%1 is not in the castle any more; plan again").arg(step.subject));
-    }
-    return *machine;
-}
-
 /// An installation that fails reboots the machine, which forgets its config. Source: Talos v1.13.9
 /// machined, main.go.
 Async<void> requireKeptConfig(ClusterPointer cluster, IpAddress address, std::stop_token stop)
@@ -117,6 +107,16 @@ Async<void> reportWait(ClusterPointer cluster,
     }
     context->report(withTalosWords(condition, missing));
     co_return {};
+}
+
+Result<Machine> plannedMachine(const Cluster &cluster, const Step &step)
+{
+    const Machine *machine = step.machine ? cluster.findMachine(*step.machine) : nullptr;
+    if (!machine) {
+        return failure(ErrorCode::NotFound,
+            Text::tr("%1 is not in the castle any more; plan again").arg(step.subject));
+    }
+    return *machine;
 }
 
 Result<IpAddress> addressOf(const Cluster &cluster, const Step &step)
@@ -250,7 +250,24 @@ Async<QString> updateConfig(
     if (!machine) {
         co_return std::unexpected(machine.error());
     }
-    const auto config = cluster->machineConfig(*machine);
+    const MachineApiPointer talos = cluster->runningTalos(*machine);
+    CASTELLO_CO_TRY(kubernetes,
+        persist<KubernetesVersions>(
+            cluster, [=] { return talos->kubernetesVersions(stop); }, stop));
+    co_return co_await sendConfig(cluster, step, kubernetes, context, stop);
+}
+
+Async<QString> sendConfig(ClusterPointer cluster,
+    Step step,
+    KubernetesVersions kubernetes,
+    StepNotes *context,
+    std::stop_token stop)
+{
+    const auto machine = plannedMachine(*cluster, step);
+    if (!machine) {
+        co_return std::unexpected(machine.error());
+    }
+    const auto config = cluster->machineConfig(*machine, kubernetes);
     if (!config) {
         co_return std::unexpected(config.error());
     }

@@ -27,12 +27,14 @@ target_sources(castello_lab_guests PRIVATE
     machinecalls.cpp
     mishaps.cpp
     objects/conditions.cpp
+    objects/disruptionbudget.cpp
     objects/eventrecorder.cpp
     objects/fieldownership.cpp
     objects/objectkinds.cpp
     objects/objectstore.cpp
     objects/workloadcontrollers.cpp
     talosmachine.cpp
+    upgradecalls.cpp
     resources/blockresources.cpp
     resources/clusterresources.cpp
     resources/machineresources.cpp

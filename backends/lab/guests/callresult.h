@@ -17,6 +17,7 @@ enum class CallCode {
     PermissionDenied = 7,
     FailedPrecondition = 9,
     Unimplemented = 12,
+    Internal = 13,
     Unavailable = 14,
 };
 

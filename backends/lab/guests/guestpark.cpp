@@ -4,7 +4,9 @@
 
 #include "backends/lab/guests/flux/longhornvolumes.h"
 #include "backends/lab/guests/guestlogs.h"
+#include "backends/lab/guests/objects/disruptionbudget.h"
 
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -20,17 +22,6 @@ namespace {
 constexpr auto kTick = 1s;
 constexpr auto kDrain = 5min; ///< Talos pkg/kubernetes DrainTimeout
 
-/// Whether a budget lets no pod of an app go.
-bool isGuarded(const TalosCluster &cluster, const QString &app)
-{
-    const auto pods = std::ranges::count(cluster.kubernetes.pods(), app, &Pod::app);
-    return std::ranges::any_of(
-        cluster.objects.list(u"policy/v1"_s, u"PodDisruptionBudget"_s), [&](const QJsonObject &it) {
-            const QJsonValue spec = it["spec"_L1];
-            return spec["selector"_L1]["matchLabels"_L1]["k8s-app"_L1] == app
-                && (spec["maxUnavailable"_L1] == 0 || spec["minAvailable"_L1].toInt() >= pods);
-        });
-}
 } // namespace
 
 GuestPark::GuestPark(Scheduler &scheduler, ImageLookup images, quint32 seed)
@@ -90,7 +81,8 @@ bool GuestPark::isHeldUp(int vmid, std::chrono::milliseconds since) const
         && machine.image().extensions.contains(u"siderolabs/qemu-guest-agent")
         && std::ranges::any_of(cluster->kubernetes.pods(), [&](const Pod &pod) {
                return pod.kubernetesNode == machine.hostname()
-                   && pod.owner == Pod::Owner::ReplicaSet && isGuarded(*cluster, pod.app);
+                   && pod.owner == Pod::Owner::ReplicaSet
+                   && isGuarded(cluster->objects, cluster->kubernetes, pod.app);
            });
 }
 
@@ -215,6 +207,7 @@ void GuestPark::settle()
     }
     finishInstallations();
     finishResets();
+    revertFailedBoots();
     updateEndpoints();
     tickLater();
 }
@@ -295,6 +288,30 @@ void GuestPark::finishResets()
     if (m_shutdownListener) {
         std::ranges::for_each(shutDown, m_shutdownListener);
     }
+}
+
+// Source: Talos v1.14 internal/app/machined/revert.go.
+void GuestPark::revertFailedBoots()
+{
+    for (const auto &[vmid, machine] : m_machines) {
+        MachineDisk &disk = machine->disk();
+        if (machine->stage() == TalosMachine::Stage::Booting && disk.upgraded && !disk.isWiped
+            && mishaps.hits(Mishap::FailingRelease, machine->image().version)) {
+            disk.isWiped = !disk.fallback;
+            disk.upgraded = std::exchange(disk.fallback, std::nullopt);
+            const GuestHardware hardware = machine->hardware();
+            const TalosImage image = machine->image();
+            machine->powerOn(hardware, image, m_random);
+        }
+    }
+}
+
+std::optional<TalosImage> GuestPark::installedBy(const QString &installer) const
+{
+    static const QRegularExpression form(uR"(/(\w+)-installer/(\w+):(v[\w.-]+))"_s);
+    const auto match = form.match(installer);
+    return m_images(
+        u"%1/%2/%3-amd64.qcow2"_s.arg(match.captured(2), match.captured(3), match.captured(1)));
 }
 
 void GuestPark::updateEndpoints()

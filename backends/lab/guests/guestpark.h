@@ -74,6 +74,11 @@ public:
     /// How often a cluster was begun. More than one in a deploy is a mistake of the client.
     [[nodiscard]] int bootstrapCount() const { return m_bootstrapCount; }
 
+    /// Nothing for an image that is no installer of the factory.
+    [[nodiscard]] std::optional<TalosImage> installedBy(const QString &installer) const;
+    /// How often a machine's running Talos was overwritten by a second install in one boot.
+    int lostSlots = 0;
+
     /// Begins a new cluster on a control plane. The rules are in machinecalls.h.
     void bootstrap(TalosMachine &machine);
     /// Adds a control plane to its cluster's etcd, as a learner.
@@ -85,6 +90,7 @@ private:
     void settleClusters();
     void finishInstallations();
     void finishResets();
+    void revertFailedBoots();
     void dropEmptyClusters();
     void updateEndpoints();
 

@@ -35,6 +35,22 @@ QString pullFailure(
 
 } // namespace
 
+QString pullTrouble(const GuestPark &park, const TalosMachine &machine, const QString &image)
+{
+    const QString failed = u"failed to pull image \"%1\": "_s.arg(image);
+    if (park.mishaps.hits(Mishap::RegistryAway)) {
+        return failed + u"failed to do request: connect: connection refused"_s;
+    }
+    if (park.mishaps.hits(Mishap::MissingImage, image)) {
+        return failed + u"not found"_s;
+    }
+    if (park.mishaps.hits(Mishap::FullDisk, machine.hostname())) {
+        return failed + u"no space left on device"_s;
+    }
+    return park.closedHouse ? pullFailure(*park.closedHouse, machine.disk().config->pulls, image)
+                            : QString();
+}
+
 QMap<QString, GuestTrouble> troublesOf(const GuestPark &park, const TalosMachine &machine)
 {
     QMap<QString, GuestTrouble> found;
@@ -43,6 +59,11 @@ QMap<QString, GuestTrouble> troublesOf(const GuestPark &park, const TalosMachine
             && park.now() < trouble.until && !found.contains(trouble.part)) {
             found.insert(trouble.part, trouble);
         }
+    }
+    // No boot is counted, so that nothing leads back. Source: siderolabs/omni#1552.
+    if (machine.disk().upgraded
+        && park.mishaps.hits(Mishap::PanickingRelease, machine.image().version)) {
+        found.insert(u"boot"_s, {{}, u"boot"_s});
     }
     if (!park.closedHouse || !machine.disk().config) {
         return found;

@@ -32,6 +32,10 @@ struct HouseRegistry
     QString login; ///< empty = it asks for none
 };
 
+/// Why the machine does not get this image; empty when it does.
+[[nodiscard]] QString pullTrouble(
+    const GuestPark &park, const TalosMachine &machine, const QString &image);
+
 /// By part: those that the park was given, and what follows from a house without the internet.
 [[nodiscard]] QMap<QString, GuestTrouble> troublesOf(
     const GuestPark &park, const TalosMachine &machine);

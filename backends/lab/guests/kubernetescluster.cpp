@@ -70,6 +70,30 @@ void KubernetesCluster::heartbeat(const QString &name, Scheduler::Time now, bool
     }
 }
 
+void KubernetesCluster::mirrorStaticPods(const QString &name, const QMap<QString, QString> &images)
+{
+    if (images.isEmpty()) {
+        return;
+    }
+    for (Pod &pod : m_pods) {
+        if (pod.owner == Pod::Owner::Machine && pod.kubernetesNode == name
+            && images.value(pod.app, pod.image) != pod.image) {
+            pod.image = images[pod.app];
+            pod.resourceVersion = nextVersion();
+        }
+    }
+}
+
+void KubernetesCluster::setDaemonImage(const QString &app, const QString &image)
+{
+    for (Pod &pod : m_pods) {
+        if (pod.owner == Pod::Owner::DaemonSet && pod.app == app) {
+            pod.image = image;
+            pod.resourceVersion = nextVersion();
+        }
+    }
+}
+
 void KubernetesCluster::tick(Scheduler::Time now, const Mishaps &mishaps)
 {
     m_now = now;

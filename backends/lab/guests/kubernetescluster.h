@@ -86,6 +86,10 @@ public:
     void registerNode(const KubernetesNodeInfo &info, Scheduler::Time now);
     /// A kubelet lives. Nothing when its object was deleted: a kubelet registers at its start only.
     void heartbeat(const QString &name, Scheduler::Time now, bool hasApiServer = true);
+    /// Shows the images that they run, by their apps.
+    void mirrorStaticPods(const QString &name, const QMap<QString, QString> &images);
+    /// All pods of a DaemonSet get another image.
+    void setDaemonImage(const QString &app, const QString &image);
     /// Moves readiness on and finds places for pods that wait.
     void tick(Scheduler::Time now, const Mishaps &mishaps = {});
     /// As a Deployment rolls out: pods of an older template go once those of this one run, of which

@@ -4,6 +4,7 @@
 
 #include "backends/lab/guests/etcdcalls.h"
 #include "backends/lab/guests/guestpark.h"
+#include "backends/lab/guests/upgradecalls.h"
 #include "model/yaml/yamlemitter.h"
 
 #include <QUuid>
@@ -30,6 +31,9 @@ QStringList rolesFor(MachineMethod method)
         return {kAdmin, kOperator, kReader, kEtcdBackup};
     case MachineMethod::EtcdSnapshot:
         return {kAdmin, kOperator, kEtcdBackup};
+    case MachineMethod::ImagePull:
+    case MachineMethod::Reboot:
+        return {kAdmin, kOperator};
     case MachineMethod::Dmesg:
     case MachineMethod::Events:
     case MachineMethod::Hostname:
@@ -123,10 +127,7 @@ CallResult<ApplyOutcome> changeRunning(
     }
     disk.nextConfig = std::move(config);
     if (outcome->mode == ApplyMode::Reboot) {
-        ResetOrder reboot;
-        reboot.reboots = true;
-        reboot.wipesEverything = reboot.wipesState = reboot.wipesEphemeral = false;
-        machine.session().resetOrder = reboot;
+        reboot(machine);
     }
     return outcome;
 }
@@ -161,6 +162,9 @@ CallResult<ApplyOutcome> applyConfiguration(
     auto config = parseMachineConfig(text, machine.image().version);
     if (!config) {
         return std::unexpected(config.error());
+    }
+    if (auto runs = requireRunnableKubernetes(machine, *config); !runs) {
+        return std::unexpected(runs.error());
     }
     if (isRunning) {
         return changeRunning(machine, std::move(*config), mode, isDryRun);

@@ -26,14 +26,17 @@ enum class MachineMethod {
     EtcdStatus,
     Events,
     Hostname,
+    ImagePull,
     Kubeconfig,
     Read,
     List,
     Logs,
     ReadResource,
     ReadSensitiveResource,
+    Reboot,
     Reset,
     ServiceList,
+    Upgrade,
     Version,
 };
 

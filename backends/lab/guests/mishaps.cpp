@@ -17,6 +17,10 @@ const QMap<QString, Mishap> &Mishaps::names()
         {u"crashing-image"_s, Mishap::CrashingImage},
         {u"noisy-log"_s, Mishap::NoisyLog},
         {u"git-away"_s, Mishap::GitAway},
+        {u"registry-away"_s, Mishap::RegistryAway},
+        {u"failing-release"_s, Mishap::FailingRelease},
+        {u"panicking-release"_s, Mishap::PanickingRelease},
+        {u"stuck-rebuild"_s, Mishap::StuckRebuild},
         {u"expired-certificate"_s, Mishap::ExpiredCertificate}};
     return all;
 }

@@ -17,6 +17,10 @@ enum class Mishap {
     NoisyLog, ///< of an image or a service: 500 lines a second
     GitAway,
     ExpiredCertificate, ///< `NAMESPACE/NAME`
+    RegistryAway, ///< for what a machine is asked to pull
+    FailingRelease, ///< of Talos: its machined fails, and takes the machine back to the other slot
+    PanickingRelease, ///< of Talos: its kernel does, and the machine starts again for ever
+    StuckRebuild, ///< a volume that is degraded stays so
 };
 
 /// Those that are on.

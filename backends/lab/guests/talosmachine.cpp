@@ -63,7 +63,7 @@ void TalosMachine::powerOn(
     const GuestHardware &hardware, const TalosImage &image, QRandomGenerator &random)
 {
     m_hardware = hardware;
-    m_image = image;
+    m_image = m_disk.upgraded.value_or(image);
     ++m_boot;
     if (m_disk.nextConfig) {
         m_disk.config = std::exchange(m_disk.nextConfig, std::nullopt);
@@ -149,6 +149,7 @@ void TalosMachine::tickServices(const GuestPark &park)
     s.installed.update(
         m_hardware.isFromIso && s.left.isOn() && m_disk.config && m_disk.config->hasInstallDisk,
         now);
+    tickRollout(now);
     const bool isRunning = stage() == Stage::Running && address();
     s.time.update(isRunning && works(u"time"_s) && (s.time.isOn() || park.hasTimeServers), now);
     s.cri.update(isRunning && !m_hardware.isFromIso && works(u"cri"_s), now);
@@ -162,6 +163,30 @@ void TalosMachine::tickServices(const GuestPark &park)
     s.apid.update(isRunning && works(u"apid"_s) && !s.issuer.key.isEmpty(), now);
     s.trustd.update(s.apid.isOn() && !m_hardware.isFromIso && isControlPlane(), now);
     s.reset.update(s.resetOrder.has_value(), now);
+}
+
+void TalosMachine::tickRollout(Scheduler::Time now)
+{
+    MachineSession &s = *m_session;
+    if (!m_disk.config) {
+        return;
+    }
+    const MachineConfig &config = *m_disk.config;
+    const bool differs
+        = s.kubeletVersion != config.kubernetesVersion || s.staticPods != config.images;
+    if (!s.rollout.update(differs, now) && s.kubelet.isOn()) {
+        return;
+    }
+    if (std::exchange(s.kubeletVersion, config.kubernetesVersion) != config.kubernetesVersion) {
+        s.kubelet.update(false, now);
+        s.registration.update(false, now);
+        s.isRegistered = false;
+    }
+    const QString apiServer = u"kube-apiserver"_s;
+    if (std::exchange(s.staticPods, config.images).value(apiServer)
+        != config.images.value(apiServer)) {
+        s.apiServer.update(false, now);
+    }
 }
 
 void TalosMachine::tickEtcd(GuestPark &park)
@@ -223,6 +248,7 @@ void TalosMachine::tickKubelet(GuestPark &park)
     }
     if (reachesApi && s.isRegistered) {
         known->kubernetes.heartbeat(hostname(), park.now(), isApiServerUp());
+        known->kubernetes.mirrorStaticPods(hostname(), s.staticPods);
     }
     s.wasReady = s.wasReady || unmetConditions(park).isEmpty();
 }
@@ -267,7 +293,7 @@ KubernetesNodeInfo TalosMachine::kubernetesNodeInfo() const
     info.address = *address();
     info.systemUuid = m_hardware.smbiosUuid.toString(QUuid::WithoutBraces);
     info.osImage = u"Talos (%1)"_s.arg(m_image.version);
-    info.kubeletVersion = m_disk.config->kubernetesVersion;
+    info.kubeletVersion = m_session->kubeletVersion;
     info.labels = m_disk.config->labels;
     info.cores = m_hardware.cores;
     info.memory = m_hardware.memory;

@@ -45,6 +45,9 @@ struct MachineDisk
     quint64 etcdMember = 0;
     TalosCluster *cluster = nullptr; ///< whose etcd data it holds
     QByteArray uploadedEtcd {}; ///< a snapshot that waits for its recovery
+    std::optional<TalosImage>
+        upgraded {}; ///< what starts, in place of the image that it was born of
+    std::optional<TalosImage> fallback {}; ///< in the other slot
 };
 
 /// What a reset was asked to do when it is done with the rest.
@@ -91,6 +94,11 @@ struct MachineSession
     QMap<QString, GuestTrouble> troubles; ///< by part
     std::optional<MachineConfig> beforeTrial; ///< comes back a minute after `--mode=try`
     Delayed trial {std::chrono::minutes(1)};
+    QStringList pulled; ///< images
+    bool hasInstalled = false; ///< an upgrade
+    QString kubeletVersion; ///< that runs
+    QMap<QString, QString> staticPods; ///< their images, as they run
+    Delayed rollout {std::chrono::seconds(10)}; ///< until it runs what its config has come to say
     QList<ServiceEvent> events; ///< oldest first
     QMap<QString, ServiceEvent> lastEvents; ///< by service
 };
@@ -138,6 +146,8 @@ public:
 
 private:
     [[nodiscard]] KubernetesNodeInfo kubernetesNodeInfo() const;
+    /// What has another image in the config starts again.
+    void tickRollout(Scheduler::Time now);
 
     int m_vmid;
     int m_boot = 0;

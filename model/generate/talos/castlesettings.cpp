@@ -128,7 +128,7 @@ TalosSettings talosSettings(
     settings.role = machine.role;
     settings.clusterName = castle.name;
     settings.endpoint = clusterEndpointUrl(castle);
-    settings.kubernetesVersion = castle.versions.kubernetes;
+    settings.kubernetes = KubernetesVersions().orElse(castle.versions.kubernetes);
     settings.dnsDomain = castle.cluster.dnsDomain;
     settings.podSubnets = {castle.cluster.podSubnet.toString()};
     settings.serviceSubnets = {castle.cluster.serviceSubnet.toString()};

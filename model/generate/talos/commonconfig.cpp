@@ -25,12 +25,14 @@ YamlValue authoritySection(const CertificateAndKey &ca, MachineRole role)
 
 QString kubeletImage(const TalosSettings &settings)
 {
-    return u"ghcr.io/siderolabs/kubelet:"_s + settings.kubernetesVersion;
+    return u"ghcr.io/siderolabs/kubelet:"_s + settings.kubernetes.kubelet;
 }
 
 QString kubernetesImage(QStringView part, const TalosSettings &settings)
 {
-    return u"registry.k8s.io/%1:%2"_s.arg(part, settings.kubernetesVersion);
+    return u"registry.k8s.io/%1:%2"_s.arg(part,
+        part == u"kube-apiserver" ? settings.kubernetes.apiServer
+                                  : settings.kubernetes.controllers);
 }
 
 YamlValue kubeletConfiguration(const TalosSettings &settings)

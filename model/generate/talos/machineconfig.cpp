@@ -73,12 +73,14 @@ Result<GeneratedFile> generateMachineConfig(const Castle &castle,
     const TalosContract &contract,
     const SecretsBundle &secrets,
     const QStringList &extraSans,
-    const RegistryLogins &logins)
+    const RegistryLogins &logins,
+    const KubernetesVersions &kubernetes)
 {
     if (const auto checked = checkVersions(castle.versions, contract); !checked) {
         return std::unexpected(checked.error());
     }
     TalosSettings settings = talosSettings(castle, machine, extraSans);
+    settings.kubernetes = kubernetes.orElse(castle.versions.kubernetes);
     settings.registryLogins = logins;
     if (logins.contains(u"docker.io"_s)) { // looked up by the host that is really asked
         settings.registryLogins.insert(

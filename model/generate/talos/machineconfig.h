@@ -18,13 +18,15 @@ namespace castello {
 
 /// One machine's config as a file, `talos/machines/NAME.yaml`; secret. `extraSans` are further
 /// names and addresses that the machine's and the API server's certificates shall carry, for
-/// example 127.0.0.1 for the lab. Precondition: the castle validates without errors. Errors:
-/// InvalidInput when the castle's versions do not go together.
+/// example 127.0.0.1 for the lab. `kubernetes` stands in for the castle's version while the cluster
+/// has another. Precondition: the castle validates without errors. Errors: InvalidInput when the
+/// castle's versions do not go together.
 [[nodiscard]] Result<GeneratedFile> generateMachineConfig(const Castle &castle,
     const Machine &machine,
     const TalosContract &contract,
     const SecretsBundle &secrets,
     const QStringList &extraSans = {},
-    const RegistryLogins &logins = {});
+    const RegistryLogins &logins = {},
+    const KubernetesVersions &kubernetes = {});
 
 } // namespace castello

@@ -6,6 +6,7 @@
 #include "model/net/macaddress.h"
 #include "model/providers/talosplatform.h"
 #include "model/secrets/secret.h"
+#include "model/versions/kubernetesversions.h"
 
 #include <QMap>
 #include <QStringList>
@@ -61,7 +62,7 @@ struct TalosSettings
     // The cluster
     QString clusterName;
     QString endpoint; ///< URL with port
-    QString kubernetesVersion; ///< with `v`
+    KubernetesVersions kubernetes;
     QString dnsDomain = QStringLiteral("cluster.local");
     QStringList podSubnets {QStringLiteral("10.244.0.0/16")};
     QStringList serviceSubnets {QStringLiteral("10.96.0.0/12")};

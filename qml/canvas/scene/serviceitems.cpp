@@ -3,6 +3,7 @@
 #include "qml/canvas/scene/serviceitems.h"
 
 #include "model/base/text.h"
+#include "model/edit/alterations.h"
 #include "model/generate/storagemachines.h"
 #include "model/versions/locks.h"
 #include "qml/canvas/scene/automaticlayout.h"
@@ -130,7 +131,9 @@ CanvasItem repositoryItem(
         ItemKind::Repository,
         u"repository"_s,
         repositoryName(repository),
-        {purpose, repository.branch});
+        repository.remote.contains(kExampleGitHost)
+            ? QStringList {Text::tr("example: fine in the lab")}
+            : QStringList {purpose, repository.branch});
     item.kindName = Text::tr("Repository");
     return item;
 }

@@ -182,8 +182,9 @@ private Q_SLOTS:
         QApplication::activePopupWidget()->close();
     }
 
-    void survivesACrash() {
- workspace().run.setActive(false); // as behind another window, where only the watch looks
+    void survivesACrash()
+    {
+        workspace().run.setActive(false); // as behind another window, where only the watch looks
         click(u"now.drill.crash"_s);
         QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
         awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);
@@ -195,7 +196,7 @@ private Q_SLOTS:
     void survivesAFullDisk()
     {
         click(u"now.drill.full-disk"_s);
-        awaitReport(u"Health: named it after"_s);
+        awaitReport(u"Health: reported the failure after"_s);
     }
 
     void showsAPowerCutAndLeadsToItsCause()

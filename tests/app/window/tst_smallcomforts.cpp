@@ -85,6 +85,25 @@ private Q_SLOTS:
         QVERIFY(!find(u"paletteTile.flux"_s)->isEnabled());
     }
 
+    void arrowsGoThroughThePaletteAsItIsDrawn()
+    {
+        command(u"file.new"_s)->trigger();
+        QTRY_VERIFY(find<CanvasView>()->viewModel()->isEmpty());
+        find<CanvasView>()->viewModel()->addSmallCluster();
+        m_stage->window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
+        find<Workbench>()->goTo(u"palette"_s);
+        const auto press = [](Qt::Key key) {
+            QTest::keyClick(QApplication::focusWidget(), key);
+            return QApplication::focusWidget();
+        };
+        press(Qt::Key_Down);
+        const QWidget *longhorn = press(Qt::Key_Down);
+        QCOMPARE(longhorn->objectName(), u"paletteTile.longhorn"_s);
+        QCOMPARE(press(Qt::Key_Return)->y(), longhorn->y()); // the one beside it
+        QCOMPARE_LT(press(Qt::Key_Up)->y(), longhorn->y());
+    }
+
     void aLongFailureIsReadToItsEnd()
     {
         RunReport report;
@@ -162,6 +181,10 @@ private Q_SLOTS:
     void theWayToAllCommandsIsInSight()
     {
         CASTELLO_SAYS(find<QPushButton>(u"commandsLink"_s)->text(), u"Ctrl+K");
+        CASTELLO_SAYS(find<QAbstractButton>(u"deployButton"_s)->text(), u"F9");
+        CASTELLO_SAYS(
+            qobject_cast<QLabel *>(find<QDockWidget>(u"palette"_s)->titleBarWidget())->text(),
+            u"Alt+1");
         find<QPushButton>(u"commandsLink"_s)->click();
         QVERIFY(find<CommandPalette>());
     }
@@ -177,6 +200,21 @@ private Q_SLOTS:
         model.search(u"small"_s);
         model.actionAt(model.index(0))->trigger();
         QCOMPARE(machinesOf(workspace().session.castle()).size(), 5);
+        model.setFindables(findablesOf(&workspace(), find<Workbench>(), *actions, &model));
+        model.search(u"longhorn"_s);
+        QCOMPARE(model.index(0).data(), u"Add: Longhorn"_s);
+    }
+
+    void longhornIsDegradedWithAMachineOfItsReplicas()
+    {
+        WorldView view;
+        view.world.gitOps.emplace().kustomizations = {{u"infra-longhorn"_s, true, {}}};
+        view.ownership.ours.insert(machinesOf(workspace().session.castle()).first().id, {});
+        workspace().live.setWorld(view); // the watch begins, of this castle
+        const HealthNews first = test::madeUpNews(1);
+        test::playNews(&workspace(), first);
+        test::playNews(&workspace(), test::failureOf(first, u"machine/worker-1"_s));
+        QCOMPARE(workspace().live.stateOfService(u"components.longhorn"_s), ItemState::Degraded);
     }
 
     void theLabsTimesAreMarked()

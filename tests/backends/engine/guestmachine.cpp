@@ -7,6 +7,7 @@
 #include "backends/lab/guests/guestlogs.h"
 #include "backends/lab/guests/machinecalls.h"
 #include "backends/lab/guests/resources/resources.h"
+#include "backends/lab/guests/upgradecalls.h"
 #include "backends/talos/configdifference.h"
 #include "backends/talos/etcddata.h"
 #include "backends/talos/kubeconfigarchive.h"
@@ -337,7 +338,87 @@ public:
             stop);
     }
 
+    Async<void> pullImage(QString image, ImageSpace, std::stop_token stop) const override
+    {
+        return ask<void>(
+            MachineMethod::ImagePull,
+            Effect::Changes,
+            u"ImagePull"_s,
+            [image](GuestPark &park, lab::TalosMachine &machine) {
+                return lab::pullImage(park, machine, image);
+            },
+            stop);
+    }
+    Async<QString> pullInstaller(QString image, std::stop_token stop) const override
+    {
+        return ask<QString>(
+            MachineMethod::ImagePull,
+            Effect::Reads,
+            u"Pull"_s,
+            [image](GuestPark &park, lab::TalosMachine &machine) {
+                return lab::pullByImageService(park, machine, image);
+            },
+            stop);
+    }
+    Async<InstallerOutcome> install(QString pulled, std::stop_token stop) const override
+    {
+        return ask<InstallerOutcome>(
+            MachineMethod::Upgrade,
+            Effect::Reads /* as every stream */,
+            u"Install"_s,
+            [pulled](GuestPark &park, lab::TalosMachine &machine) {
+                return lab::install(park, machine, pulled)
+                    .transform([](const lab::InstallerRun &run) {
+                        return InstallerOutcome {run.exitCode, run.words};
+                    });
+            },
+            stop);
+    }
+    Async<void> installAndReboot(QString image, std::stop_token stop) const override
+    {
+        return ask<void>(
+            MachineMethod::Upgrade,
+            Effect::Changes,
+            u"Upgrade"_s,
+            [image](GuestPark &park, lab::TalosMachine &machine) {
+                return lab::installAndReboot(park, machine, image);
+            },
+            stop);
+    }
+    Async<void> reboot(std::stop_token stop) const override
+    {
+        return ask<void>(
+            MachineMethod::Reboot,
+            Effect::Changes,
+            u"Reboot"_s,
+            [](GuestPark &, lab::TalosMachine &machine) {
+                lab::reboot(machine);
+                return lab::CallResult<void>();
+            },
+            stop);
+    }
+    Async<KubernetesVersions> kubernetesVersions(std::stop_token stop) const override
+    {
+        return inspect<KubernetesVersions>(
+            talosresource::kMachineConfig,
+            u"v1alpha1"_s,
+            [](const TalosResource &config) -> Result<KubernetesVersions> {
+                return kubernetesVersionsIn(config.spec.text());
+            },
+            stop);
+    }
+    Async<QList<QJsonObject>> bootstrapManifests(std::stop_token stop) const override
+    {
+        return readManifests(list(talosresource::kManifest, std::move(stop)));
+    }
+
 private:
+    static Async<QList<QJsonObject>> readManifests(Async<QList<TalosResource>> asked)
+    {
+        CASTELLO_CO_TRY(resources, std::move(asked));
+        co_return ownManifests(resources);
+    }
+
     template <class T>
     using Work = std::function<lab::CallResult<T>(GuestPark &, lab::TalosMachine &)>;
 

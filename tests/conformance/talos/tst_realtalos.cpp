@@ -26,14 +26,20 @@ const SecretsBundle &secrets()
     return bundle;
 }
 
-QByteArray configOf(const Castle &castle, const Machine &machine)
+QByteArray configOf(
+    const Castle &castle, const Machine &machine, const KubernetesVersions &kubernetes = {})
 {
     RegistryLogins logins;
     for (const QString &server : castle.sources.credentials.keys()) {
         logins.insert(server, Secret("robot$a:0123: #'"));
     }
-    return generateMachineConfig(
-        castle, machine, *TalosContract::find(castle.versions.contract), secrets(), {}, logins)
+    return generateMachineConfig(castle,
+        machine,
+        *TalosContract::find(castle.versions.contract),
+        secrets(),
+        {},
+        logins,
+        kubernetes)
         .value()
         .content;
 }
@@ -121,6 +127,28 @@ private Q_SLOTS:
         QCOMPARE(objections(all), QString());
         all.cluster.cni = Cni::Cilium;
         QCOMPARE(objections(all), QString());
+    }
+
+    // Of the oldest contract and its own, with the installer of a later Talos and Kubernetes
+    // halfway.
+    void acceptsWhatAnUpgradeSends()
+    {
+        QFETCH_GLOBAL(QString, talos);
+        const Release newest = catalogue(Product::Talos).releases.last();
+        const int minor = kubernetesOf(*minorVersion(talos))->newest;
+        const QString before = u"v1.%1.1"_s.arg(minor - 1);
+        const QString after = u"v1.%1.1"_s.arg(minor);
+        Castle castle = with(newest.version, CastleBuilder().controlPlanes(1).workers(1).castle());
+        for (const QString &contract : {u"v1.9"_s, talos.section(u'.', 0, 1)}) {
+            castle.versions.contract = contract;
+            for (const KubernetesVersions &stage : {KubernetesVersions {after, before, before},
+                     {after, after, before},
+                     {after, after, after}}) {
+                for (const Machine &machine : machinesOf(castle)) {
+                    QCOMPARE(objections(talos, configOf(castle, machine, stage)), QString());
+                }
+            }
+        }
     }
 
     void acceptsWhatValidates()

@@ -4,6 +4,7 @@
 
 import base64
 import json
+import re
 import shutil
 import sys
 import time
@@ -76,6 +77,17 @@ class Talosctl(SampleCase):
         self.ok(self.bench.run_raw(["talosctl", "gen", "config", "a", "https://a.test:6443", "-t", "worker", "-o", "w.yaml"]))
         self.assertTrue("Dry run summary" in self.talosctl("apply-config --dry-run --mode try -f w.yaml", 155))
         self.assertIn("Staged", self.talosctl("apply-config --mode staged -f w.yaml", 155))
+
+    def test_4_an_upgrade(self):
+        self.talosctl("image pull --namespace system ghcr.io/siderolabs/kubelet:v1.37.0", 156)
+        self.assertIn("kind: DaemonSet", self.talosctl("get manifests 10-kube-proxy -o yaml"))
+        installer = re.search(r"image: (\S+-installer/\w+):", self.talosctl("get machineconfig v1alpha1 -o yaml", 156))[1]
+        self.assertIn("NotFound", self.talosctl(f"upgrade --wait=false --image {installer}0:v1.14.0", 156, code=1))
+        self.talosctl(f"upgrade --wait=false --image {installer}:v1.14.0", 156)
+        self.talosctl("reboot --wait=false", 157)
+        deadline = time.monotonic() + 60
+        while "v1.14.0" not in [it["talos"] for it in self.bench.run(*on_lab("status", self.castle, "--json")).json()["machines"]]:
+            self.assertLess(time.monotonic(), deadline)
 
     def test_5_etcd(self):
         self.assertIn("AlreadyExists", self.talosctl("bootstrap", code=1))

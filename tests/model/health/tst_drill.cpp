@@ -34,9 +34,9 @@ private Q_SLOTS:
                          sampleAt(240s, 3, 2)},
                      12s),
             (QStringList {
-                u"etcd members: quorum held; as few as 2 of 3; 1 min 30 s below full strength."_s,
-                u"blog: did not answer for 30 s; as few as 0 of 2; 1 min 30 s below full strength."_s,
-                u"Health: named it after 12 s."_s,
+                u"etcd members: quorum held; as few as 2 of 3; degraded for 1 min 30 s."_s,
+                u"blog: did not answer for 30 s; as few as 0 of 2; degraded for 1 min 30 s."_s,
+                u"Health: reported the failure after 12 s."_s,
                 u"End: everything was up 1 min 40 s after the start, by the lab's clock."_s}));
     }
 
@@ -47,7 +47,7 @@ private Q_SLOTS:
                   .join(u'\n');
         CASTELLO_SAYS(report, u"no quorum for 20 s");
         CASTELLO_SAYS(
-            report, u"blog: not affected.\nHealth: named nothing new.\nEnd: not everything");
+            report, u"blog: not affected.\nHealth: reported nothing new.\nEnd: not everything");
     }
 
     void namesAddressesThatDependOnDhcp()
@@ -56,7 +56,7 @@ private Q_SLOTS:
         after.addresses[u"a"_s] = u"10.0.0.9"_s;
         after.byDhcp = {u"b"_s};
         CASTELLO_SAYS(drillReport({Drill::Kind::Dhcp}, {sampleAt(0s, 3, 2), after}, {}).first(),
-            u"theirs: b, a");
+            u"their address: b, a");
     }
 };
 

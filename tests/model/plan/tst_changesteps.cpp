@@ -270,14 +270,13 @@ void TestChangeSteps::whatAConfigCannotChangeIsSaid()
     Castle castle = makeCastle();
     ObservedWorld world = healthyWorld(castle);
     ObservedMachine &seen = world.machines[machineNamed(castle, u"worker-1"_s).id];
-    seen.talosVersion = u"v1.13.8"_s;
+    seen.talosVersion = u"v1.13.10"_s;
     seen.kubernetesVersion = castle.versions.kubernetes;
     QVERIFY(deploy(castle, world).notes.join(u'\n').contains(u"talosctl upgrade --nodes"_s));
     seen.missingExtensions = {u"siderolabs/iscsi-tools"_s};
     QVERIFY(planDeploy(castle, world).error().message.contains(u"iscsi-tools"_s));
     seen.missingExtensions.clear();
-    castle.versions.kubernetes = u"v1.37.0"_s;
-    QVERIFY(planDeploy(castle, world).error().message.contains(u"talosctl upgrade-k8s"_s));
+
     castle.versions.kubernetes = u"v1.9.0"_s;
     QVERIFY(planDeploy(castle, world).error().message.contains(u"cannot go back"_s));
 }

@@ -79,7 +79,7 @@ void TestDiagnosis::namesTheCause_data()
     QTest::newRow("silent endpoint")
         << StepKind::AwaitKubernetes << ErrorCode::Timeout << QString() << u"endpoint"_s;
     QTest::newRow("budget") << StepKind::CordonAndDrain << ErrorCode::Timeout << QString()
-                            << u"disruption budget"_s;
+                            << u"PodDisruptionBudget"_s;
     QTest::newRow("does not end") << StepKind::ShutDownVm << ErrorCode::Timeout << QString()
                                   << u"does not shut down"_s;
 }

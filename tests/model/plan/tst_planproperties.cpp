@@ -141,6 +141,14 @@ public:
         case StepKind::DestroyVm:
             destroy(step);
             break;
+        case StepKind::PullInstaller:
+        case StepKind::UpgradeTalos:
+        case StepKind::PullKubernetes:
+        case StepKind::UpgradeApiServer:
+        case StepKind::UpgradeControllers:
+        case StepKind::UpgradeKubelet:
+        case StepKind::SyncManifests:
+            RC_FAIL("these castles keep their versions");
         case StepKind::EnsureSecrets:
         case StepKind::AwaitMaintenance:
         case StepKind::FetchKubeconfig:

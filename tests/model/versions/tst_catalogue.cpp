@@ -74,12 +74,14 @@ private Q_SLOTS:
             u"Talos v1.14.0");
     }
 
-    void commandsNameTheNextMinorVersion()
+    void plansSkipNoMinorVersion()
     {
         Castle castle = makeCastle();
-        CASTELLO_SAYS(toldWith(castle, u"v1.10.3"_s), u":v1.11.6”");
-        CASTELLO_SAYS(toldWith(castle, u"v1.10.3"_s), u"v1.11.6 → v1.12.11 → v1.13.9");
-        CASTELLO_SAYS(toldWith(castle, u"v1.13.9"_s, u"v1.34.0"_s), u"--to 1.35.4");
+        CASTELLO_SAYS(toldWith(castle, u"v1.10.3"_s, u"v1.33.6"_s),
+            u"Talos v1.11.6 → Talos v1.12.11 → Talos v1.13.9");
+        CASTELLO_SAYS(toldWith(castle, u"v1.13.9"_s, u"v1.34.0"_s),
+            u"Kubernetes v1.35.4 → Kubernetes v1.36.2");
+        CASTELLO_SAYS(toldWith(castle, u"v1.10.3"_s, u"v1.36.2"_s), u"refused: no upgrade leads");
         castle.versions.talos = u"v1.11.6"_s;
         CASTELLO_SAYS(toldWith(castle, u"v1.13.9"_s), u":v1.12.11”");
     }
@@ -95,9 +97,9 @@ private Q_SLOTS:
     void warnsOfBadSteps()
     {
         Castle castle = makeCastle();
-        QVERIFY(!toldWith(castle, u"v1.11.6"_s).contains(u'#'));
+        QVERIFY(!toldWith(castle, u"v1.11.6"_s, u"v1.34.1"_s).contains(u'#'));
         castle.cluster.diskEncryption = kKeyOfMachine;
-        CASTELLO_SAYS(toldWith(castle, u"v1.11.6"_s), u"#12516");
+        CASTELLO_SAYS(toldWith(castle, u"v1.11.6"_s, u"v1.34.1"_s), u"#12516");
         castle.groups[1].dataDisks.first() = Mebibytes::fromGibibytes(200);
         CASTELLO_SAYS(toldWith(castle, u"v1.12.4"_s), u"#12991");
         QVERIFY(!toldWith(castle, u"v1.13.9"_s).contains(u'#'));

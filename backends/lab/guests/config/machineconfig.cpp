@@ -122,6 +122,16 @@ void Reader::readV1Alpha1(const YamlValue &document)
     }
     const QString kubelet = textAt(document, u"machine", u"kubelet", u"image");
     m_config.kubernetesVersion = kubelet.section(u':', -1).section(u'@', 0, 0);
+    const QMap<QString, QString> sections {{u"kube-apiserver"_s, u"apiServer"_s},
+        {u"kube-controller-manager"_s, u"controllerManager"_s},
+        {u"kube-scheduler"_s, u"scheduler"_s},
+        {u"kube-proxy"_s, u"proxy"_s}};
+    for (const auto &[part, section] : sections.asKeyValueRange()) {
+        if (const QString image = textAt(document, u"cluster", section, u"image");
+            !image.isEmpty()) {
+            m_config.images.insert(part, image);
+        }
+    }
     m_config.hasInstallDisk = !textAt(document, u"machine", u"install", u"disk").isEmpty()
         || document.find(u"machine", u"install", u"diskSelector") != nullptr;
     if (const YamlValue *network = document.find(u"machine", u"network")) {

@@ -63,6 +63,7 @@ struct MachineConfig
     QString clusterName;
     QString endpoint; ///< URL
     QString kubernetesVersion; ///< from the kubelet's image; `v1.36.2`
+    QMap<QString, QString> images; ///< of a control plane: by `kube-apiserver` …, `kube-proxy`
     PodNetwork podNetwork = PodNetwork::Flannel;
     bool hasInstallDisk = false; ///< says onto which disk Talos is to be installed
     QList<LinkAddress> addresses;

@@ -45,7 +45,8 @@ target_sources(castello_lab_guests_face PRIVATE
     servercertificate.cpp
     stateservice.cpp
     talosaccess.cpp
-    talosserver.cpp)
+    talosserver.cpp
+    upgradeservices.cpp)
 target_link_libraries(castello_lab_guests_face
     PUBLIC castello_lab_guests
     PRIVATE castello_archive castello_lab_http castello_lab_talos_proto castello_secrets OpenSSL::Crypto)

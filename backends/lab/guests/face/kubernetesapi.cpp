@@ -7,6 +7,7 @@
 #include "backends/lab/guests/face/kubernetesobjects.h"
 #include "backends/lab/guests/face/objectsapi.h"
 #include "backends/lab/guests/face/podstreams.h"
+#include "backends/lab/guests/objects/disruptionbudget.h"
 
 #include <QJsonDocument>
 #include <QUrlQuery>
@@ -70,7 +71,7 @@ private:
     HttpResponse members(const QStringList &path);
     HttpResponse patchNode(const QString &name);
     HttpResponse pods(const QString &namespaceName, const QStringList &path);
-    HttpResponse daemonSetsOf(const QString &namespaceName, const QStringList &path) const;
+    HttpResponse daemonSetsOf(const QString &namespaceName, const QStringList &path);
     HttpResponse list(
         const QString &kind, const QJsonArray &items, const QString &apiVersion) const;
     HttpResponse one(const QString &kind, const QJsonObject &object) const;
@@ -238,6 +239,12 @@ HttpResponse ResourceCall::pods(const QString &namespaceName, const QStringList 
     if (is("GET") && path.size() == 1) {
         return one(u"Pod"_s, toJson(*pod, m_cluster));
     }
+    if (is("POST") && isEviction && isGuarded(m_objects, m_cluster, pod->app)) {
+        // Source: Kubernetes pkg/registry/core/pod/storage/eviction.go.
+        return kubernetesStatus(429,
+            u"TooManyRequests"_s,
+            u"Cannot evict pod as it would violate the pod's disruption budget."_s);
+    }
     if (is("POST") && isEviction) {
         (void)m_cluster.evict(path.first());
         QJsonObject status = statusJson(201, {}, {});
@@ -251,11 +258,14 @@ HttpResponse ResourceCall::pods(const QString &namespaceName, const QStringList 
     return refusedMethod();
 }
 
-HttpResponse ResourceCall::daemonSetsOf(const QString &namespaceName, const QStringList &path) const
+HttpResponse ResourceCall::daemonSetsOf(const QString &namespaceName, const QStringList &path)
 {
     const bool isSystem = namespaceName.isEmpty() || namespaceName == u"kube-system";
     const QStringList names = isSystem ? daemonSets(m_cluster) : QStringList();
-    if (!is("GET")) {
+    if (is("PATCH") && names.contains(path.value(0))) { // of which only the image is played
+        const QJsonValue pod = QJsonDocument::fromJson(m_request.body)[u"spec"][u"template"];
+        m_cluster.setDaemonImage(path.first(), pod[u"spec"][u"containers"][0][u"image"].toString());
+    } else if (!is("GET")) {
         return refusedMethod();
     }
     if (path.isEmpty()) {
@@ -283,6 +293,7 @@ HttpResponse kubernetesJson(int code, const QJsonObject &object)
         {405, "Method Not Allowed"},
         {409, "Conflict"},
         {415, "Unsupported Media Type"},
+        {429, "Too Many Requests"},
         {500, "Internal Server Error"}};
     HttpResponse response;
     response.status = code;

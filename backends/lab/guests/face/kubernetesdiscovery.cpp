@@ -39,7 +39,7 @@ QJsonArray playedResources(const QString &apiVersion)
     }
     return apiVersion == u"apps/v1"
         ? QJsonArray {resource(
-              u"daemonsets"_s, u"DaemonSet"_s, true, {u"get"_s, u"list"_s, u"watch"_s})}
+              u"daemonsets"_s, u"DaemonSet"_s, true, {u"get"_s, u"list"_s, u"patch"_s, u"watch"_s})}
         : QJsonArray();
 }
 

@@ -259,6 +259,8 @@ QJsonObject daemonSetJson(const QString &name, const KubernetesCluster &cluster)
         {u"status"_s,
             QJsonObject {{u"desiredNumberScheduled"_s, qint64(count)},
                 {u"currentNumberScheduled"_s, qint64(count)},
+                {u"updatedNumberScheduled"_s, qint64(count)},
+                {u"numberAvailable"_s, qint64(count)},
                 {u"numberReady"_s, qint64(count)}}}};
 }
 

@@ -77,6 +77,15 @@ public:
     grpc::Status Version(Context context,
         const Empty *request,
         castello_lab_machine::VersionResponse *response) override;
+    grpc::Status ImagePull(Context context,
+        const castello_lab_machine::ImagePullRequest *request,
+        castello_lab_machine::Acknowledgements *response) override;
+    grpc::Status Reboot(Context context,
+        const castello_lab_machine::RebootRequest *request,
+        castello_lab_machine::Acknowledgements *response) override;
+    grpc::Status Upgrade(Context context,
+        const castello_lab_machine::UpgradeRequest *request,
+        castello_lab_machine::Acknowledgements *response) override;
 
 private:
     /// Of a machine that goes down meanwhile only the first part arrives.

@@ -52,6 +52,8 @@ TalosServer::TalosServer(GuestPark &park, const Endpoint &endpoint)
     : m_access(park, endpoint)
     , m_machineService(m_access)
     , m_stateService(m_access)
+    , m_imageService(m_access)
+    , m_lifecycleService(m_access)
 { }
 
 TalosServer::~TalosServer()
@@ -71,6 +73,8 @@ bool TalosServer::listen(const std::shared_ptr<grpc::ServerCredentials> &credent
     builder.SetSyncServerOption(grpc::ServerBuilder::MAX_POLLERS, 2);
     builder.RegisterService(&m_machineService);
     builder.RegisterService(&m_stateService);
+    builder.RegisterService(&m_imageService);
+    builder.RegisterService(&m_lifecycleService);
     m_server = builder.BuildAndStart();
     return m_server && m_port != 0;
 }

@@ -5,6 +5,7 @@
 #include "backends/lab/guests/face/guestserver.h"
 #include "backends/lab/guests/face/machineservice.h"
 #include "backends/lab/guests/face/stateservice.h"
+#include "backends/lab/guests/face/upgradeservices.h"
 
 #include <memory>
 
@@ -29,6 +30,8 @@ private:
     TalosAccess m_access;
     MachineService m_machineService;
     StateService m_stateService;
+    ImageService m_imageService;
+    LifecycleService m_lifecycleService;
     int m_port = 0;
     std::unique_ptr<grpc::Server> m_server;
 };

@@ -102,7 +102,21 @@ void keepLonghornVolumes(ObjectStore &objects,
             = mishaps.hits(Mishap::LostReplicas, keyOf(claim).space + u'/' + keyOf(claim).name);
         const auto alive = std::ranges::count_if(
             holders, [&](const QString &it) { return !isLost && isReadyThere(kubernetes, it); });
-        keepVolume(objects, claim, name, holders.size(), alive, now);
+        const QJsonObject *volume = objects.find(longhornKey(u"Volume"_s, name));
+        // No instance manager starts on a cordoned machine. Source: longhorn-manager 1.12.1,
+        // instance_manager_controller.go.
+        const bool isCordoned
+            = std::ranges::any_of(kubernetes.members(), [&](const KubernetesNode &it) {
+                  return it.isUnschedulable && holders.contains(it.info.name);
+              });
+        const bool isStuck = (isCordoned || mishaps.hits(Mishap::StuckRebuild)) && volume != nullptr
+            && (*volume)[u"status"][u"robustness"] == "degraded"_L1;
+        keepVolume(objects,
+            claim,
+            name,
+            holders.size(),
+            isStuck ? std::min(alive, holders.size() - 1) : alive,
+            now);
         for (const QString &holder : holders) {
             replicas[holder].insert(
                 u"%1-r-%2"_s.arg(name).arg(holders.indexOf(holder), 8, 16, QChar(u'0')),

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/guestpark.h"
 #include "backends/lab/guests/resources/families.h"
+#include "model/yaml/yamlreader.h"
 
 namespace castello::lab {
 
@@ -16,6 +17,34 @@ bool isMemberOf(const TalosMachine &machine, const ClusterIdentity &identity)
 }
 
 } // namespace
+
+// Of each no more than shows that it was applied. Source: Talos v1.14 controllers/k8s/manifest.go.
+QList<TalosResource> manifests(const ResourceView &view)
+{
+    QList<TalosResource> list;
+    const auto add = [&list](const QString &id, const QString &objects) {
+        list.append({u"controlplane"_s,
+            u"Manifests.kubernetes.talos.dev"_s,
+            id,
+            readYamlDocuments(objects.toUtf8())->first()});
+    };
+    const QString configMap
+        = u"[{apiVersion: v1, kind: ConfigMap, metadata: {name: %1, namespace: kube-system}, data: {talos: %2}}]"_s;
+    if (!view.machine.isControlPlane()) {
+        return list;
+    }
+    if (const QString proxy = view.machine.disk().config->images.value(u"kube-proxy"_s);
+        !proxy.isEmpty()) {
+        add(u"10-kube-proxy"_s,
+            u"[{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: kube-proxy, namespace: "
+            u"kube-system}, "
+            "spec: {template: {spec: {containers: [{name: kube-proxy, image: '%1'}]}}}}]"_s.arg(
+                proxy));
+    }
+    add(u"11-core-dns"_s, configMap.arg(u"coredns"_s, view.machine.image().version));
+    add(u"99-inline"_s, configMap.arg(u"inline"_s, view.machine.image().version));
+    return list;
+}
 
 QList<TalosResource> members(const ResourceView &view)
 {

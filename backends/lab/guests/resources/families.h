@@ -28,6 +28,7 @@ namespace castello::lab {
 [[nodiscard]] QList<TalosResource> currentAddresses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> routeStatuses(const ResourceView &view);
 
+[[nodiscard]] QList<TalosResource> manifests(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> members(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> etcdMembers(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> kubernetesStatuses(const ResourceView &view);

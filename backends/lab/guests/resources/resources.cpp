@@ -35,6 +35,7 @@ const QMap<QString, Provider> &providers()
         {u"HostnameStatuses.net.talos.dev"_s, hostnameStatuses},
         {u"NodeAddresses.net.talos.dev"_s, currentAddresses},
         {u"RouteStatuses.net.talos.dev"_s, routeStatuses},
+        {u"Manifests.kubernetes.talos.dev"_s, manifests},
         {u"Members.cluster.talos.dev"_s, members},
         {u"EtcdMembers.etcd.talos.dev"_s, etcdMembers},
         {u"NodeStatuses.kubernetes.talos.dev"_s, kubernetesStatuses},
@@ -90,6 +91,7 @@ QMap<QString, QString> resourceTypes()
     for (const QString &type : providers().keys()) {
         types.insert(type, byGroup.value(type.section(u'.', 1, 1), u"runtime"_s));
     }
+    types[u"Manifests.kubernetes.talos.dev"_s] = u"controlplane"_s;
     return types;
 }
 

@@ -41,7 +41,7 @@ private Q_SLOTS:
     void comparesWithTheDisk();
     void callsTheCastleDocumentAsItsFile();
     void doesNotDenyADeployThatWasDestroyed();
- void neverReadsEncryptedFiles();
+    void neverReadsEncryptedFiles();
     void comparesWithTheLastDeploy();
     void takesADamagedSnapshotForNone();
     void marksLinesThatTheDeployBrings();
@@ -86,7 +86,7 @@ void TestPreviewState::doesNotDenyADeployThatWasDestroyed()
 {
     const PreviewState state = makePreviewState(m_input); // a destroy leaves no snapshot
     const QString note = contentOf(m_input, state, kLonghornFile, FileView::DeployDifference).note;
-    QVERIFY2(note.contains(u"is there to compare with"), qPrintable(note));
+    QVERIFY2(note.contains(u"from this computer to compare with"), qPrintable(note));
 }
 
 void TestPreviewState::neverReadsEncryptedFiles()

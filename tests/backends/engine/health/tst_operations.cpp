@@ -106,8 +106,10 @@ private Q_SLOTS:
         QCOMPARE(podsOf(stage, u"blog"_s).filter(u"@worker-1"_s), QStringList());
         QVERIFY(planOf(stage).isEmpty());
         QCOMPARE(perform(stage, {Kind::Restart, u"worker-1"_s}), QString());
-        QCOMPARE(stage.lookOnce().report.items.first().reason, u"SchedulingDisabled"_s);
+        stage.report = stage.lookOnce().report;
+        QCOMPARE(stage.item(u"machine/worker-1"_s).reason, u"SchedulingDisabled"_s);
         QCOMPARE(perform(stage, {Kind::Uncordon, u"worker-1"_s}), QString());
+        stage.universe.scheduler.advance(std::chrono::seconds(2)); // its replica comes back
         QVERIFY(!stage.lookOnce().report.needsAttention());
     }
 

@@ -75,7 +75,7 @@ TalosSettings baseSettings(MachineRole role)
     settings.role = role;
     settings.clusterName = u"base"_s;
     settings.endpoint = u"https://base:6443"_s;
-    settings.kubernetesVersion = u"v1.28.0"_s;
+    settings.kubernetes = KubernetesVersions().orElse(u"v1.28.0"_s);
     return settings;
 }
 

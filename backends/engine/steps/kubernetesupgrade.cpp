@@ -1,0 +1,244 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// Source: Talos v1.14 pkg/cluster/kubernetes/talos_managed.go; Kubernetes' version skew policy.
+#include "backends/engine/steps/upgradewaits.h"
+#include "model/base/text.h"
+#include "model/generate/talos/commonconfig.h"
+#include "model/plan/upgraderoute.h"
+
+namespace castello::steps {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::minutes kRolloutPatience {10};
+constexpr int kSteadyLooks = 6;
+constexpr std::chrono::seconds kSteadyPause {5};
+const QStringList kStaticPods {
+    u"kube-apiserver"_s, u"kube-controller-manager"_s, u"kube-scheduler"_s};
+
+QString KubernetesVersions::*partOf(StepKind kind)
+{
+    return kind == StepKind::UpgradeApiServer  ? &KubernetesVersions::apiServer
+        : kind == StepKind::UpgradeControllers ? &KubernetesVersions::controllers
+                                               : &KubernetesVersions::kubelet;
+}
+
+QString stuckRollout()
+{
+    return Text::tr("the upgrade has waited in vain for %1, and changes nothing more; see "
+                    "“castello health FILE”, then deploy again");
+}
+
+bool isAtLeast(const QString &version, const QString &wanted)
+{
+    return !version.isEmpty() && !isOlderVersion(version, wanted);
+}
+
+Async<QString> findOldPart(KubernetesClient kubernetes, Step step, std::stop_token stop)
+{
+    const QString condition = Text::tr("%1 to be ready in version %2");
+    if (step.kind == StepKind::UpgradeKubelet) {
+        CASTELLO_CO_TRY(own, kubernetes.kubernetesNode(step.subject, stop));
+        const bool isThere = own && own->isReady && isAtLeast(own->kubeletVersion, step.version);
+        co_return isThere ? QString() : condition.arg(u"kubelet"_s, step.version);
+    }
+    const QStringList parts
+        = step.kind == StepKind::UpgradeApiServer ? kStaticPods.first(1) : kStaticPods.sliced(1);
+    for (const QString &part : parts) {
+        const KubernetesRef mirror {
+            u"v1"_s, u"Pod"_s, u"kube-system"_s, part + u'-' + step.subject};
+        CASTELLO_CO_TRY(found, kubernetes.objects().read(mirror, stop));
+        const QJsonObject pod = found.value_or(QJsonObject());
+        const QString image = pod[u"spec"][u"containers"][0][u"image"].toString();
+        if (!isAtLeast(versionOfImage(image), step.version) || !hasCondition(pod, u"Ready"_s)) {
+            co_return condition.arg(part, step.version);
+        }
+    }
+    co_return QString();
+}
+
+Result<KubernetesClient> apiServerOn(const Cluster &cluster, const Machine &machine)
+{
+    QUrl url(u"https://localhost:6443"_s);
+    url.setHost(cluster.addressOf(machine.id).value_or(IpAddress()).toString());
+    return cluster.kubernetesAt(url);
+}
+
+/// Empty once it has said for a while that it is ready.
+Async<QString> findUnsteady(
+    ClusterPointer cluster, KubernetesClient own, QString machine, std::stop_token stop)
+{
+    for (int look = 0; look < kSteadyLooks; ++look) {
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kSteadyPause, stop));
+        if (const auto isReady = co_await own.readyz(stop); !isReady) {
+            co_return Text::tr("kube-apiserver on %1 to stay ready").arg(machine);
+        }
+    }
+    co_return QString();
+}
+
+/// Its pod has no probe, and is Ready as soon as it runs; the endpoint may lead to another one.
+/// Where a firewall lets us ask none of them by itself, it gets the same time and its pod must do.
+/// Source: Talos v1.13.9 controllers/k8s/control_plane_static_pod.go.
+Async<void> awaitSteadyApiServer(
+    ClusterPointer cluster, Machine machine, StepNotes *context, std::stop_token stop)
+{
+    bool areReached = false;
+    for (const Machine &other : cluster->controlPlanes()) {
+        if (const auto api = apiServerOn(*cluster, other); api && !areReached) {
+            areReached = (co_await api->readyz(stop)).has_value();
+        }
+    }
+    const auto own = apiServerOn(*cluster, machine);
+    if (!areReached || !own) {
+        co_return co_await cluster->clock->sleepFor(kSteadyLooks * kSteadyPause, stop);
+    }
+    const LookForObstacle look = [=] { return findUnsteady(cluster, *own, machine.name, stop); };
+    co_return co_await awaitNoObstacle(
+        cluster, look, kRolloutPatience, stuckRollout(), context, stop);
+}
+
+/// As `kubectl rollout status` judges; other kinds have no rollout.
+bool isRolledOut(const QJsonObject &object)
+{
+    const QJsonValue status = object[u"status"];
+    const bool isDaemonSet = object[u"kind"] == "DaemonSet"_L1;
+    const int wanted = isDaemonSet ? status[u"desiredNumberScheduled"].toInt()
+                                   : object[u"spec"][u"replicas"].toInt();
+    return status[u"observedGeneration"].toInt() >= object[u"metadata"][u"generation"].toInt()
+        && status[isDaemonSet ? u"updatedNumberScheduled" : u"updatedReplicas"].toInt() >= wanted
+        && status[isDaemonSet ? u"numberAvailable" : u"availableReplicas"].toInt() >= wanted;
+}
+
+Async<QString> findRollout(
+    KubernetesObjects objects, QList<QJsonObject> manifests, std::stop_token stop)
+{
+    for (const QJsonObject &manifest : std::as_const(manifests)) {
+        const KubernetesRef ref = refOf(manifest);
+        if (ref.kind == u"DaemonSet" || ref.kind == u"Deployment") {
+            CASTELLO_CO_TRY(object, objects.read(ref, stop));
+            if (!object || !isRolledOut(*object)) {
+                co_return Text::tr("the rollout of %1").arg(ref.name);
+            }
+        }
+    }
+    co_return QString();
+}
+
+/// Under Talos's own names, so that talosctl goes on with the same objects. Nothing is pruned.
+Async<void> applyManifests(ClusterPointer cluster,
+    KubernetesObjects objects,
+    QList<QJsonObject> manifests,
+    std::stop_token stop)
+{
+    for (QJsonObject manifest : std::as_const(manifests)) {
+        QJsonObject metadata = manifest.value(u"metadata").toObject();
+        QJsonObject annotations = metadata.value(u"annotations").toObject();
+        annotations[u"config.k8s.io/owning-inventory"] = u"talos-bootstrap-manifests-inventory"_s;
+        metadata[u"annotations"] = annotations;
+        manifest[u"metadata"] = metadata;
+        const std::function apply = [=] { return objects.apply(manifest, u"talos"_s, stop); };
+        CASTELLO_CO_CHECK(persist<void>(cluster, apply, stop));
+    }
+    co_return {};
+}
+
+Async<void> clearMarks(ClusterPointer cluster, std::stop_token stop)
+{
+    for (const Machine &machine : std::as_const(cluster->machines)) {
+        CASTELLO_CO_TRY(mark, readUpgradeMark(cluster, machine.name, stop));
+        if (mark.state == UpgradeMark::State::None) {
+            continue;
+        }
+        const std::function ask = [=] { return cluster->runningTalos(machine)->bootId(stop); };
+        CASTELLO_CO_TRY(boot, persist<QString>(cluster, ask, stop));
+        if (!mark.awaitsReboot(boot)) {
+            CASTELLO_CO_CHECK(writeUpgradeMark(cluster, machine.name, {}, stop));
+        }
+    }
+    co_return {};
+}
+
+} // namespace
+
+Async<QString> pullKubernetes(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
+{
+    const auto machine = plannedMachine(*cluster, step);
+    if (!machine) {
+        co_return std::unexpected(machine.error());
+    }
+    TalosSettings settings;
+    settings.kubernetes = KubernetesVersions().orElse(step.version);
+    QStringList images {kubeletImage(settings)};
+    for (const QString &part :
+        machine->role == MachineRole::ControlPlane ? kStaticPods : QStringList()) {
+        images.append(kubernetesImage(part, settings));
+    }
+    for (const QString &image : std::as_const(images)) {
+        context->report(Text::tr("the machine to pull %1").arg(image));
+        const ImageSpace space = image == images.first() ? ImageSpace::System : ImageSpace::Cri;
+        const std::function pull
+            = [=] { return cluster->runningTalos(*machine)->pullImage(image, space, stop); };
+        if (const auto pulled = co_await persist<void>(cluster, pull, stop); !pulled) {
+            co_return std::unexpected(failedPull(pulled.error(), step.subject, image));
+        }
+    }
+    co_return Text::tr("has what it needs for %1").arg(step.version);
+}
+
+Async<QString> upgradeKubernetesPart(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
+{
+    const auto machine = plannedMachine(*cluster, step);
+    const auto kubernetes = cluster->kubernetes();
+    if (!machine || !kubernetes) {
+        co_return std::unexpected(machine ? kubernetes.error() : machine.error());
+    }
+    const std::function ask
+        = [=] { return cluster->runningTalos(*machine)->kubernetesVersions(stop); };
+    CASTELLO_CO_TRY(versions, persist<KubernetesVersions>(cluster, ask, stop));
+    QString &part = versions.*partOf(step.kind);
+    if (!isAtLeast(part, step.version)) {
+        CASTELLO_CO_CHECK(awaitHealthyCluster(cluster, context, stop));
+        CASTELLO_CO_TRY(mark, readUpgradeMark(cluster, step.subject, stop));
+        if (mark.state == UpgradeMark::State::None) {
+            CASTELLO_CO_CHECK(
+                writeUpgradeMark(cluster, step.subject, {UpgradeMark::State::Begun}, stop));
+        }
+        part = step.version;
+        CASTELLO_CO_CHECK(sendConfig(cluster, step, versions, context, stop));
+    }
+    const LookForObstacle look = [=] { return findOldPart(*kubernetes, step, stop); };
+    CASTELLO_CO_CHECK(
+        awaitNoObstacle(cluster, look, kRolloutPatience, stuckRollout(), context, stop));
+    if (step.kind == StepKind::UpgradeApiServer) {
+        CASTELLO_CO_CHECK(awaitSteadyApiServer(cluster, *machine, context, stop));
+        CASTELLO_CO_CHECK(
+            awaitNoObstacle(cluster, look, kRolloutPatience, stuckRollout(), context, stop));
+    }
+    co_return Text::tr("is ready in version %1").arg(part);
+}
+
+Async<QString> syncManifests(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
+{
+    CASTELLO_CO_CHECK(awaitHealthyCluster(cluster, context, stop));
+    const KubernetesObjects objects = cluster->kubernetes()->objects();
+    const std::function ask = [=] {
+        return cluster->runningTalos(cluster->controlPlanes().first())->bootstrapManifests(stop);
+    };
+    CASTELLO_CO_TRY(manifests, persist<QList<QJsonObject>>(cluster, ask, stop));
+    CASTELLO_CO_CHECK(applyManifests(cluster, objects, manifests, stop));
+    const LookForObstacle look = [=] { return findRollout(objects, manifests, stop); };
+    CASTELLO_CO_CHECK(
+        awaitNoObstacle(cluster, look, kRolloutPatience, stuckRollout(), context, stop));
+    if (step.version.isEmpty()) {
+        CASTELLO_CO_CHECK(clearMarks(cluster, stop));
+    }
+    co_return Text::tr("%n object(s) applied", nullptr, int(manifests.size()));
+}
+
+} // namespace castello::steps

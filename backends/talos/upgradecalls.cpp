@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// TalosClient's calls for upgrades.
+#include "backends/talos/grpccall.h"
+#include "backends/talos/talosclient.h"
+#include "backends/talos/talosstate.h"
+#include "machine.qpb.h"
+#include "machine_client.grpc.qpb.h"
+
+namespace castello {
+
+namespace {
+
+namespace api = talosapi::machine;
+
+/// An image is hundreds of megabytes, and an installer may be silent for long.
+TalosConnectionPointer withLongPatience(const TalosConnection &connection)
+{
+    auto patient = std::make_shared<TalosConnection>(connection);
+    patient->patience = {connection.patience.change * 5, connection.patience.change * 10};
+    return patient;
+}
+
+/// As talosctl upgrade has it: the CRI's containerd, which lies on the disk.
+api::Containerd installersPlace()
+{
+    api::Containerd place;
+    place.setDriver(1);
+    place.setSpace(quint32(ImageSpace::System));
+    return place;
+}
+
+template <class Request>
+Async<void> acknowledged(TalosConnectionPointer connection,
+    UnaryMethod<api::MachineService::Client, Request> method,
+    Request request,
+    std::stop_token stop)
+{
+    CASTELLO_CO_TRY(reply,
+        callUnary<api::Acknowledgements>(connection, method, request, Effect::Changes, stop));
+    co_return {};
+}
+
+Async<QString> pullByStream(TalosConnectionPointer connection, QString image, std::stop_token stop)
+{
+    api::PullRequest request;
+    request.setContainerd(installersPlace());
+    request.setImageRef(image);
+    QString name;
+    const std::function take = [&name](const api::PullResponse &reply) {
+        name = reply.name().isEmpty() ? name : reply.name();
+        return Result<void>();
+    };
+    const auto pulled = co_await callLongStream<api::PullResponse>(
+        connection, &api::ImageService::Client::Pull, request, take, stop);
+    if (!pulled || name.isEmpty()) {
+        co_return std::unexpected(
+            pulled ? garbledAnswer(*connection, Effect::Reads).error : pulled.error().error);
+    }
+    co_return name;
+}
+
+Async<InstallerOutcome> runInstaller(
+    TalosConnectionPointer connection, QString pulled, std::stop_token stop)
+{
+    constexpr qsizetype kLastLetters = 600;
+    api::InstallSource source;
+    source.setImageName(pulled);
+    api::InstallRequest request;
+    request.setContainerd(installersPlace());
+    request.setSource(source);
+    std::optional<int> exitCode;
+    QString words;
+    const std::function take = [&](const api::InstallResponse &reply) {
+        if (reply.progress().hasExitCode()) {
+            exitCode = reply.progress().exitCode();
+        } else if (reply.progress().hasText()) { // v1.13 cuts lines anywhere
+            words = (words + reply.progress().text()).right(kLastLetters);
+        }
+        return Result<void>();
+    };
+    const auto ended = co_await callLongStream<api::InstallResponse>(
+        connection, &api::LifecycleService::Client::Upgrade, request, take, stop);
+    if (exitCode) {
+        co_return InstallerOutcome {*exitCode, words.simplified()};
+    }
+    co_return std::unexpected(
+        ended ? garbledAnswer(*connection, Effect::Changes).error : ended.error().error);
+}
+
+/// The resource is the config's text, or that as one scalar.
+Async<KubernetesVersions> readKubernetesVersions(
+    TalosConnectionPointer connection, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(config, inspectConfig(connection, stop));
+    const QString text = QString::fromUtf8(config.reveal());
+    const auto wrapped = readTalosResource({}, text);
+    co_return kubernetesVersionsIn(
+        wrapped && wrapped->spec.isScalar() ? wrapped->spec.text() : text);
+}
+
+Async<QList<QJsonObject>> readManifests(TalosConnectionPointer connection, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(resources, inspectAll(connection, talosresource::kManifest, stop));
+    co_return ownManifests(resources);
+}
+
+} // namespace
+
+Async<void> TalosClient::pullImage(QString image, ImageSpace space, std::stop_token stop) const
+{
+    api::ImagePullRequest request;
+    request.setSpace(quint32(space));
+    request.setReference(image);
+    return acknowledged(
+        withLongPatience(*m_connection), &api::MachineService::Client::ImagePull, request, stop);
+}
+
+Async<QString> TalosClient::pullInstaller(QString image, std::stop_token stop) const
+{
+    return pullByStream(withLongPatience(*m_connection), image, stop);
+}
+
+Async<InstallerOutcome> TalosClient::install(QString pulled, std::stop_token stop) const
+{
+    return runInstaller(withLongPatience(*m_connection), pulled, stop);
+}
+
+Async<void> TalosClient::installAndReboot(QString image, std::stop_token stop) const
+{
+    api::UpgradeRequest request;
+    request.setImage(image);
+    request.setPreserve(true);
+    return acknowledged(
+        withLongPatience(*m_connection), &api::MachineService::Client::Upgrade, request, stop);
+}
+
+Async<void> TalosClient::reboot(std::stop_token stop) const
+{
+    return acknowledged(
+        m_connection, &api::MachineService::Client::Reboot, api::RebootRequest(), stop);
+}
+
+Async<KubernetesVersions> TalosClient::kubernetesVersions(std::stop_token stop) const
+{
+    return readKubernetesVersions(m_connection, stop);
+}
+
+Async<QList<QJsonObject>> TalosClient::bootstrapManifests(std::stop_token stop) const
+{
+    return readManifests(m_connection, stop);
+}
+
+} // namespace castello

@@ -1,0 +1,39 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+"""An upgrade over the real protocols: both of Talos's ways to install, and Kubernetes."""
+
+import unittest
+
+from workbench import SampleCase, on_lab
+
+
+class Upgrading(SampleCase):
+    def set(self, **values):
+        for key, value in values.items():
+            self.ok(self.bench.run("set", self.castle, key.replace("_", "."), value))
+
+    def test_takes_what_status_offers(self):
+        self.set(groups_controlplane_count="1", groups_worker_count="1", components="{}", gitops="{}",
+                 versions="{talos: v1.12.11, contract: v1.12, kubernetes: v1.35.4}")
+        self.ok(self.bench.run(*on_lab("deploy", self.castle, "--yes")))
+        offered = self.bench.run(*on_lab("status", self.castle, "--json")).json()["available"]
+        self.assertEqual(offered, {"talos": "v1.14.0", "kubernetes": "v1.37.0"})
+        self.set(versions_talos=offered["talos"], versions_kubernetes=offered["kubernetes"])
+
+        plan = self.bench.run(*on_lab("plan", self.castle, "--out", "plan.json")).out
+        self.assertRegex(plan, r"talos.*v1.12.11.*v1.14.0")
+        self.assertIn("Talos v1.13.9 → Talos v1.14.0 → Kubernetes v1.36.3 → Kubernetes v1.37.0", plan)
+        self.ok(self.bench.lab("mishap", "missing-image", ":v1.14.0"))
+        stopped = self.ok(self.bench.run(*on_lab("deploy", self.castle, "--plan", "plan.json", "--yes")), 1)
+        self.assertIn("cannot pull", stopped.out + stopped.err)
+        self.ok(self.bench.lab("mishap", "none"))
+        self.ok(self.bench.run(*on_lab("deploy", self.castle, "--yes")))
+
+        status = self.ok(self.bench.run(*on_lab("status", self.castle, "--json"))).json()
+        self.assertEqual([machine["talos"] for machine in status["machines"]], ["v1.14.0"] * 2)
+        self.assertEqual(status["available"], {})
+        self.assertIn("No changes", self.ok(self.bench.run(*on_lab("plan", self.castle))).out)
+
+
+if __name__ == "__main__":
+    unittest.main()
