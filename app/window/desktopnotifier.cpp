@@ -29,12 +29,14 @@ void DesktopNotifier::follow(Workspace *workspace, const RunNotice *runs)
     connect(runs, &RunNotice::told, this, [this, workspace](const QString &text, bool hasFailed) {
         notify(workspace->session.title(), text, hasFailed, u"run"_s);
     });
-    connect(&workspace->monitor, &CastleMonitor::attentionChanged, this, [this, workspace](int before) {
-        const int now = workspace->monitor.health()->attentionCount();
-        if (now > before || now == 0) {
-            notify(workspace->session.title(), workspace->monitor.summary(), now > 0, u"health"_s);
-        }
-    });
+    connect(
+        &workspace->monitor, &CastleMonitor::attentionChanged, this, [this, workspace](int before) {
+            const int now = workspace->monitor.health()->attentionCount();
+            if (now > before || now == 0) {
+                notify(
+                    workspace->session.title(), workspace->monitor.summary(), now > 0, u"health"_s);
+            }
+        });
 }
 
 void DesktopNotifier::notify(

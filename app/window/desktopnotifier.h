@@ -22,8 +22,8 @@ public:
     explicit DesktopNotifier(QWidget *window);
 
     /// From now on tells of the end of runs, of new trouble and of its end.
-void follow(Workspace *workspace, const RunNotice *runs);
-/// Nothing while the window is in front. `panel` is what a click on it leads to.
+    void follow(Workspace *workspace, const RunNotice *runs);
+    /// Nothing while the window is in front. `panel` is what a click on it leads to.
     void notify(const QString &title, const QString &text, bool isTrouble, const QString &panel);
 
 Q_SIGNALS:

@@ -217,7 +217,7 @@ void MainWindow::makeShell()
     addToolBar(m_toolBar);
     auto *status = new StatusLine(&m_workspace, this);
     status->offer(m_actions.action(u"view.commandPalette"_s));
- setStatusBar(status);
+    setStatusBar(status);
     const auto *panels
         = new PanelCommands(m_workbench, {status, m_toolBar, m_messages}, &m_actions);
     makeMenus(menuBar(), m_actions, m_settings, m_files, *panels);

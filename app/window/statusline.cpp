@@ -81,7 +81,8 @@ void StatusLine::offer(QAction *command)
     link->setProperty("role", u"link"_s);
     link->setFocusPolicy(Qt::NoFocus); // it tells the keyboard's way
     const auto follow = [link, command] {
-        link->setText(u"%1  %2"_s.arg(command->iconText(), command->shortcut().toString(QKeySequence::NativeText)));
+        link->setText(u"%1  %2"_s.arg(
+            command->iconText(), command->shortcut().toString(QKeySequence::NativeText)));
         link->setToolTip(command->toolTip());
     };
     follow();

@@ -20,8 +20,8 @@ public:
     /// `workspace` must outlive it.
     explicit StatusLine(Workspace *workspace, QWidget *parent = nullptr);
 
-/// Shows this command with its shortcut, for whoever does not know it yet.
- void offer(QAction *command);
+    /// Shows this command with its shortcut, for whoever does not know it yet.
+    void offer(QAction *command);
 
 Q_SIGNALS:
     void problemsClicked();

@@ -33,8 +33,8 @@ public:
     /// Translated: how the castle is, or why that is not known.
     [[nodiscard]] QString summary() const;
     /// Translated; says so where the clock is the lab's, which runs ahead.
-[[nodiscard]] QString timeText(const QDateTime &time) const;
-[[nodiscard]] HealthModel *health() { return &m_health; }
+    [[nodiscard]] QString timeText(const QDateTime &time) const;
+    [[nodiscard]] HealthModel *health() { return &m_health; }
     [[nodiscard]] EventsModel *events() { return &m_events; }
     [[nodiscard]] const UsageHistory &usage() const { return m_usage; }
 
@@ -67,7 +67,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] bool isWorldBehind() const;
- void followWorld();
+    void followWorld();
     void followLook(const std::optional<Error> &trouble);
     void followSelection();
     void begin();

@@ -89,7 +89,11 @@ QVariant EventsModel::data(const QModelIndex &index, int role) const
 QVariant EventsModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-        ? QStringList {m_isLabTime ? tr("Lab time") : tr("Time"), tr("Object"), tr("Reason"), tr("Message")}.value(section)
+        ? QStringList {m_isLabTime ? tr("Lab time") : tr("Time"),
+              tr("Object"),
+              tr("Reason"),
+              tr("Message")}
+              .value(section)
         : QVariant();
 }
 

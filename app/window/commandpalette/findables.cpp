@@ -32,8 +32,10 @@ QList<QAction *> findablesOf(
     if (!workbench->isVisible()) {
         return all;
     }
-    if (CanvasViewModel *canvas = workbench->canvas()->viewModel(); canvas->isEmpty() && workspace->session.isReadable()) {
-        add(Text::tr("Add: %1").arg(Text::tr("Small cluster")), [canvas] { canvas->addSmallCluster(); });
+    if (CanvasViewModel *canvas = workbench->canvas()->viewModel();
+        canvas->isEmpty() && workspace->session.isReadable()) {
+        add(Text::tr("Add: %1").arg(Text::tr("Small cluster")),
+            [canvas] { canvas->addSmallCluster(); });
     }
     QSet<QString> listed;
     for (const CanvasItem &item : workbench->canvas()->viewModel()->items()->items()) {

@@ -237,7 +237,8 @@ void TestAccessibility::everyPanelSaysWhatItIs_data()
              "health",
              "events",
              "logs",
-             "usage", "drills"}) {
+             "usage",
+             "drills"}) {
         QTest::newRow(dock) << QString::fromLatin1(dock);
     }
 }
@@ -279,7 +280,8 @@ void TestAccessibility::aLivingCastleSaysHowItIs()
     QAccessible::installUpdateHandler(before);
     QCOMPARE(announced, u"1 thing needs attention."_s);
     m_window->workspace()->selection.select(u"groups.worker.machines.worker-1"_s);
-    for (const QString &dock : {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s, u"drills"_s, u"inspector"_s}) {
+    for (const QString &dock :
+        {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s, u"drills"_s, u"inspector"_s}) {
         m_window->findChild<Workbench *>()->reveal(dock);
         check(m_window->findChild<QDockWidget *>(dock));
     }

@@ -54,7 +54,9 @@ class TestRealWatch : public QObject
     /// One that runs on a kubelet's own streaming code; made once.
     void havePod()
     {
- if (exec({u"true"_s})) { return; }
+        if (exec({u"true"_s})) {
+            return;
+        }
         const QString port = freePort();
         start(u"kubelet-streams %1 crt key"_s.arg(port));
         HttpRequest machine {"POST",
@@ -195,9 +197,9 @@ private Q_SLOTS:
     void forwardsThroughAKubeletsOwnCode()
     {
         if (QStandardPaths::findExecutable(u"kubelet-streams"_s).isEmpty()) {
- QSKIP("needs kubelet-streams, which ./dev conformance builds");
- }
- havePod();
+            QSKIP("needs kubelet-streams, which ./dev conformance builds");
+        }
+        havePod();
         const QByteArray data = noise();
         QTcpServer inPod; // says it all back, and hangs up
         QTcpServer here;

@@ -82,7 +82,8 @@ class Talosctl(SampleCase):
         self.talosctl("image pull --namespace system ghcr.io/siderolabs/kubelet:v1.37.0", 156)
         self.assertIn("kind: DaemonSet", self.talosctl("get manifests 10-kube-proxy -o yaml"))
         installer = re.search(r"image: (\S+-installer/\w+):", self.talosctl("get machineconfigs v1alpha1 -o yaml", 156))[1]
-        self.assertIn("NotFound", self.talosctl(f"upgrade --wait=false --image {installer}0:v1.14.0", 156, code=1))
+        self.ok(self.bench.lab("mishap", "missing-image", ":v1.14.9"))
+        self.assertIn("NotFound", self.talosctl(f"upgrade --wait=false --image {installer}:v1.14.9", 156, code=1))
         self.talosctl(f"upgrade --wait=false --image {installer}:v1.14.0", 156)
         self.talosctl("reboot --wait=false", 157)
         deadline = time.monotonic() + 60
