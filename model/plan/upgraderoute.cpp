@@ -112,7 +112,8 @@ Result<void> requireKnownKubernetes(const PlanDraft &draft)
     const auto isOffAndOther
         = [&draft](const Machine &it) { // one that runs in silence never came up
               const ObservedVm *vm = draft.lastingVm(it.id);
-              return vm != nullptr && !vm->isRunning && isConfigured(draft, *vm)
+              return it.role == MachineRole::ControlPlane && vm != nullptr && !vm->isRunning
+                  && isConfigured(draft, *vm)
                   && draft.world.machines.value(it.id).config != ObservedMachine::Config::Current;
           };
     const auto born = std::ranges::find_if(draft.wanted, isNew);
