@@ -139,7 +139,11 @@ private Q_SLOTS:
         const QString before = u"v1.%1.1"_s.arg(minor - 1);
         const QString after = u"v1.%1.1"_s.arg(minor);
         Castle castle = with(newest.version, CastleBuilder().controlPlanes(1).workers(1).castle());
-        for (const QString &contract : {u"v1.9"_s, talos.section(u'.', 0, 1)}) {
+        QStringList contracts {talos.section(u'.', 0, 1)};
+        if (!judgeOf(talos).endsWith(u".json")) { // a schema leaves out what is deprecated
+            contracts.append(u"v1.9"_s);
+        }
+        for (const QString &contract : std::as_const(contracts)) {
             castle.versions.contract = contract;
             for (const KubernetesVersions &stage : {KubernetesVersions {after, before, before},
                      {after, after, before},
