@@ -57,6 +57,15 @@ QString firstNetwork(const QList<Machine> &machines)
     return it == machines.cend() ? QString() : it->interfaces.first().network;
 }
 
+/// Of each group no more machines are worked out than it takes to have one.
+QString firstNetwork(Castle castle)
+{
+    for (Group &group : castle.groups) {
+        group.count = std::min(group.count, int(group.overrides.size()) + 1);
+    }
+    return firstNetwork(machinesOf(castle));
+}
+
 /// From the outside to the applications: pool, ingress, certificates.
 Chain trafficChain(const Castle &castle)
 {
@@ -144,7 +153,7 @@ Chain workloadsChain(const Castle &castle)
     if (!castle.versions.flux.isEmpty() && castle.gitops.workloads) {
         chain.items.append(service(
             u"versions.flux"_s, ItemKind::Flux, u"flux"_s, u"Flux"_s, {castle.versions.flux}));
-        chain.network = firstNetwork(machinesOf(castle));
+        chain.network = firstNetwork(castle);
     }
     if (castle.gitops.workloads) {
         chain.items.append(
@@ -221,7 +230,7 @@ struct Workload
 QList<Workload> workloadsOf(const Castle &castle, const Scene &scene)
 {
     const QString ingress = u"components.traefik"_s;
-    const QString network = networkPath(firstNetwork(machinesOf(castle)));
+    const QString network = networkPath(firstNetwork(castle));
     const QString flux = u"versions.flux"_s;
     const auto wayTo = [&](const QString &host) {
         return !host.isEmpty() && scene.find(ingress) ? ingress : network;
