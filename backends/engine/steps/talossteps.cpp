@@ -251,9 +251,11 @@ Async<QString> updateConfig(
         co_return std::unexpected(machine.error());
     }
     const MachineApiPointer talos = cluster->runningTalos(*machine);
-    CASTELLO_CO_TRY(kubernetes,
-        persist<KubernetesVersions>(
-            cluster, [=] { return talos->kubernetesVersions(stop); }, stop));
+    const std::function ask = [=] { return talos->kubernetesVersions(stop); };
+    const auto told = co_await persist<KubernetesVersions>(cluster, ask, stop);
+    // The machines of a lab that an earlier release started do not show their config.
+    const KubernetesVersions kubernetes
+        = told.value_or(cluster->world.machines.value(machine->id).configured);
     co_return co_await sendConfig(cluster, step, kubernetes, context, stop);
 }
 

@@ -464,6 +464,17 @@ private Q_SLOTS:
         QVERIFY(isSettled(stage));
     }
 
+    void changesAMachineThatDoesNotShowItsConfig()
+    {
+        LivingStage stage(oldCastle(withoutFlux(CastleBuilder().controlPlanes(1).workers(0))));
+        stage.fate = [](const QString &call) {
+            return call.contains(u"Get MachineConfigs") ? Fate::NeverSent : Fate::Answered;
+        };
+        stage.castle.cluster.sysctls.insert(u"vm.swappiness"_s, u"10"_s);
+        QCOMPARE(deployFailure(stage), QString());
+        QVERIFY(isSettled(stage));
+    }
+
     void hidesNoOtherPodNetworkBehindAVersion()
     {
         LivingStage stage(oldCastle(withoutFlux(CastleBuilder().controlPlanes(1).workers(0))));
