@@ -24,6 +24,7 @@ target_sources(castello_app PRIVATE
     cli/commands/report.cpp
     cli/commands/secrets.cpp
     cli/commands/status.cpp
+    cli/commands/upkeep.cpp
     cli/commands/validate.cpp
     cli/console.cpp
     cli/inputreader.cpp

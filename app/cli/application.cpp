@@ -44,6 +44,8 @@ const QHash<QString, Command> &commands()
         {u"forward"_s, forward},
         {u"kubeconfig"_s, kubeconfig},
         {u"snapshot"_s, snapshot},
+        {u"upkeep"_s, upkeep},
+        {u"versions"_s, versions},
         {u"recover"_s, recover},
         {u"images list"_s, imagesList},
         {u"images prune"_s, imagesPrune},

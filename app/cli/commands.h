@@ -32,6 +32,9 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> snapshot(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> upkeep(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> versions(
+    Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> recover(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> imagesList(
     Arguments arguments, const Console *console, std::stop_token stop);

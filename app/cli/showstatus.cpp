@@ -5,6 +5,7 @@
 #include "backends/engine/castleage.h"
 #include "backends/engine/lease.h"
 #include "backends/engine/site.h"
+#include "backends/engine/upkeep/publishedversions.h"
 #include "model/base/text.h"
 #include "model/plan/planjson.h"
 #include "model/versions/offers.h"
@@ -209,7 +210,8 @@ void showStatus(const Console &console, const Cluster &cluster)
                 .arg(QLocale().toString(end->toLocalTime(), QLocale::ShortFormat)));
     }
     QJsonObject available;
-    for (const VersionOffer &offer : versionOffers(site.castle)) {
+    for (const VersionOffer &offer :
+        versionOffers(site.castle, publishedVersions(site.stateFolder))) {
         console.print(Text::tr("  available: %1 %2 (versions.%3 is %4)")
                 .arg(offer.title, offer.offered, offer.key, offer.locked));
         available[offer.key] = offer.offered;

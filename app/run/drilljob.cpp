@@ -3,7 +3,11 @@
 #include "app/run/drilljob.h"
 
 #include "backends/async/clock.h"
+#include "backends/engine/engine.h"
+#include "backends/engine/etcd/recovery.h"
 #include "backends/engine/folders.h"
+#include "backends/engine/observer.h"
+#include "backends/engine/site.h"
 #include "backends/lab/client/labcontrol.h"
 #include "backends/lab/client/labpaths.h"
 #include "model/base/text.h"
@@ -14,6 +18,29 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+
+namespace {
+
+Async<void> recoverLater(
+    SitePointer site, QString snapshot, std::chrono::seconds delay, std::stop_token stop)
+{
+    CASTELLO_CO_CHECK(site->clock->sleepFor(delay, stop));
+    CASTELLO_CO_TRY(recovery, proposeRecovery(site, snapshot, stop));
+    const std::function<void(const QString &)> unheard = [](const QString &) { };
+    co_return co_await recoverEtcd(recovery, unheard, stop);
+}
+
+/// Whichever of two fails first ends the other.
+Async<void> endingOnFailure(Async<void> task, std::stop_source both)
+{
+    const auto outcome = co_await std::move(task);
+    if (!outcome) {
+        both.request_stop();
+    }
+    co_return outcome;
+}
+
+} // namespace
 
 Async<void> runDrill(
     DrillOrder order, std::function<void(const Vitals &)> tell, std::stop_token stop)
@@ -48,6 +75,28 @@ Async<void> runDrill(
         }
         CASTELLO_CO_CHECK(clock.sleepFor(200ms, stop));
     }
+}
+
+Async<void> runRecoveryDrill(SitePointer site,
+    DrillOrder order,
+    std::function<void(const Vitals &)> tell,
+    std::stop_token stop)
+{
+    Q_ASSERT(site->isLab);
+    const auto noRun = takeJournal(*site);
+    if (!noRun) {
+        co_return std::unexpected(noRun.error());
+    }
+    CASTELLO_CO_TRY(cluster, locate(site, stop));
+    const EtcdProgress unheard = [](const QString &, qint64) { };
+    CASTELLO_CO_TRY(kept, backUpEtcd(cluster, {}, unheard, stop));
+    std::stop_source both;
+    const std::stop_callback link(stop, [&both] { both.request_stop(); });
+    auto watching = endingOnFailure(runDrill(order, tell, both.get_token()), both);
+    const auto recovered = co_await endingOnFailure(
+        recoverLater(site, kept.backup.path, order.drill.duration, both.get_token()), both);
+    const auto watched = co_await std::move(watching);
+    co_return recovered || recovered.error().code == ErrorCode::Cancelled ? watched : recovered;
 }
 
 } // namespace castello

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/async/async.h"
+#include "backends/engine/sitepointer.h"
 #include "model/health/drill.h"
 
 namespace castello {
@@ -21,5 +22,12 @@ struct DrillOrder
 /// before.
 [[nodiscard]] Async<void> runDrill(
     DrillOrder order, std::function<void(const Vitals &)> tell, std::stop_token stop);
+
+/// The same of Drill::Kind::LostEtcd, which the lab does not end: a snapshot is taken first, and
+/// recovered from. Errors: also those of backUpEtcd, proposeRecovery and recoverEtcd.
+[[nodiscard]] Async<void> runRecoveryDrill(SitePointer site,
+    DrillOrder order,
+    std::function<void(const Vitals &)> tell,
+    std::stop_token stop);
 
 } // namespace castello

@@ -144,6 +144,7 @@ Q_SIGNALS:
     void unfinishedRunChanged();
     /// What the last deploy left, as the preview knows it, is another (app/run/deployedsnapshot.h).
     void snapshotChanged();
+    void offersChanged(); ///< the Image Factory was asked for its versions
     /// A job other than a run failed: planning, looking or the lab's reset. Never holds a secret.
     void failed(const castello::Error &error);
 

@@ -24,6 +24,7 @@
 #include "app/window/commands/runcommands.h"
 #include "app/window/commands/snapshotcommand.h"
 #include "app/window/commands/themecommands.h"
+#include "app/window/commands/versionscommand.h"
 #include "app/window/desktopnotifier.h"
 #include "app/window/files/fileguard.h"
 #include "app/window/lifetimenotice.h"
@@ -205,6 +206,7 @@ void MainWindow::makeShell()
     new DrawingCommands(&m_workspace, &m_actions, m_workbench->canvas()->viewModel(), this);
     // Children of a widget, so that they end before the workspace does.
     const auto *access = new AccessCommands(&m_workspace, &m_actions, m_messages, m_workbench);
+    new VersionsCommand(&m_workspace, &m_actions, m_messages, m_workbench);
     m_operations = new OperationCommands(&m_workspace, &m_actions, m_messages, m_workbench);
     connect(
         access, &AccessCommands::logWanted, m_workbench, [this] { m_workbench->goTo(u"logs"_s); });

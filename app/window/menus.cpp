@@ -125,6 +125,7 @@ void makeMenus(QMenuBar *bar,
         actions,
         {u"castle.kubeconfig"_s,
             u"castle.snapshot"_s,
+            u"castle.versions"_s,
             u"castle.copyIdentity"_s,
             kSeparator,
             u"castle.arrange"_s,
@@ -168,7 +169,8 @@ void makeMenus(QMenuBar *bar,
             u"drill.power-cut"_s,
             u"drill.crash"_s,
             u"drill.full-disk"_s,
-            u"drill.dhcp"_s});
+            u"drill.dhcp"_s,
+            u"drill.lost-etcd"_s});
     fill(bar->addMenu(Text::tr("&Help")),
         actions,
         {u"help.welcome"_s, u"help.shortcuts"_s, kSeparator, u"help.about"_s});

@@ -71,6 +71,9 @@ target_sources(castello_engine PRIVATE
     steps/talossteps.cpp
     steps/talosupgrade.cpp
     steps/upgradewaits.cpp
+    upkeep/exports.cpp
+    upkeep/publishedversions.cpp
+    upkeep/upkeep.cpp
     verdict.cpp
     verify.cpp
 )

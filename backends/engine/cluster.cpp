@@ -5,6 +5,7 @@
 #include "backends/engine/site.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/machineconfig.h"
+#include "model/generate/talos/schematic.h"
 #include "model/plan/ownership.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/upgraderoute.h"
@@ -145,6 +146,13 @@ Result<KubernetesClient> Cluster::kubernetesAt(const QUrl &server) const
 {
     return site->network->kubernetes(
         {server, site->access().bundle.kubernetes.certificate, site->access().kubernetesAdmin});
+}
+
+Async<void> Cluster::registerSchematicOf(const Machine &machine, std::stop_token stop) const
+{
+    const Schematic schematic = schematicOf(castle, platformOf(machine.host));
+    return site->factory->registerSchematic(
+        canonicalText(schematic), schematicId(schematic), std::move(stop));
 }
 
 } // namespace castello

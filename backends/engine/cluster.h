@@ -82,6 +82,9 @@ struct Cluster
     /// hasAccess, loadRegistryLogins. Errors: as generateMachineConfig.
     [[nodiscard]] Result<GeneratedFile> machineConfig(
         const Machine &machine, const KubernetesVersions &kubernetes = {}) const;
+    /// Tells the Image Factory what the machine's installer is made of. Errors: as ImageFactory.
+    [[nodiscard]] Async<void> registerSchematicOf(
+        const Machine &machine, std::stop_token stop) const;
     /// By the castle's endpoint; precondition: hasAccess.
     /// Errors: InvalidInput (the endpoint makes no URL).
     [[nodiscard]] Result<KubernetesClient> kubernetes() const;

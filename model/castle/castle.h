@@ -93,6 +93,7 @@ struct ClusterSettings
     /// keeps them (KMS); empty = disks are not encrypted.
     QString diskEncryption;
     QList<TalosPatch> patches; ///< of all machines, before those of their group
+    std::optional<Lifetime> etcdSnapshotInterval {};
     friend bool operator==(const ClusterSettings &, const ClusterSettings &) = default;
 };
 

@@ -105,6 +105,7 @@ inline constexpr auto kFields<ClusterSettings> = std::to_array<Field<ClusterSett
     optional<&ClusterSettings::kernelModules>(u"kernelModules"),
     optional<&ClusterSettings::registryMirrors>(u"registryMirrors", AsTexts()),
     optional<&ClusterSettings::diskEncryption>(u"diskEncryption"),
+    optional<&ClusterSettings::etcdSnapshotInterval>(u"etcdSnapshotInterval"),
     optional<&ClusterSettings::patches>(u"patches"),
 });
 

@@ -11,6 +11,7 @@ target_sources(castello_model PRIVATE
     machinehealth.cpp
     observedcastle.cpp
     storagehealth.cpp
+    upkeep.cpp
     usage.cpp
     workloadhealth.cpp
     workloads.cpp

@@ -3,6 +3,7 @@
 #include "model/health/assess.h"
 
 #include "model/base/text.h"
+#include "model/health/upkeep.h"
 
 #include <algorithm>
 
@@ -52,7 +53,7 @@ QList<HealthItem> assessHealth(const ObservedCastle &seen)
     if (!seen.isDeployed()) {
         return {};
     }
-    QList<HealthItem> all = machineHealth(seen) + storageHealth(seen);
+    QList<HealthItem> all = machineHealth(seen) + storageHealth(seen) + upkeepHealth(seen);
     if (!seen.kubernetesTrouble) { // else its one line stands for all that it would tell
         all += workloadHealth(seen) + fluxHealth(seen);
     }

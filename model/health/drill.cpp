@@ -105,7 +105,7 @@ Vitals vitalsFromJson(const QJsonObject &json)
 
 QString stableName(Drill::Kind kind)
 {
-    constexpr std::array kNames {"power-cut", "crash", "full-disk", "dhcp"};
+    constexpr std::array kNames {"power-cut", "crash", "full-disk", "dhcp", "lost-etcd"};
     return QString::fromLatin1(kNames.at(size_t(kind)));
 }
 
@@ -120,6 +120,8 @@ QString titleOf(const Drill &drill)
     case Drill::Kind::FullDisk:
         return Text::tr("The system disk of %1 full for %2")
             .arg(drill.target, durationText(drill.duration));
+    case Drill::Kind::LostEtcd:
+        return Text::tr("etcd lost on every control plane, and recovered from a snapshot");
     case Drill::Kind::Dhcp:
         break;
     }
@@ -133,6 +135,11 @@ QStringList drillReport(const Drill &drill,
     QStringList lines;
     if (drill.kind == Drill::Kind::Dhcp) {
         lines << addressesLine(samples.first(), samples.last());
+    }
+    if (drill.kind == Drill::Kind::LostEtcd) {
+        lines << Text::tr("Recovery: as “castello recover” does it, %1 after the loss. A real one "
+                          "loses what happened since the last snapshot.")
+                     .arg(durationText(drill.duration));
     }
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);

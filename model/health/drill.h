@@ -14,9 +14,9 @@ namespace castello {
 /// Something that is broken on purpose in the lab, and what came of it.
 struct Drill
 {
-    enum class Kind { PowerCut, Crash, FullDisk, Dhcp };
+    enum class Kind { PowerCut, Crash, FullDisk, Dhcp, LostEtcd };
     Kind kind = Kind::PowerCut;
-    QString target {}; ///< a host or a machine; of Dhcp none
+    QString target {}; ///< a host or a machine; of Dhcp and LostEtcd none
     std::chrono::seconds duration {120}; ///< until the lab puts it right, by its clock
 };
 

@@ -54,6 +54,9 @@ struct ObservedCastle
     QMap<Watched, ObjectsByName> objects {};
     QMap<Watched, Error> listTroubles {}; ///< of single kinds too, whose objects are as last seen
     UsageHistory usage {};
+    QDateTime lastEtcdSnapshot {}; ///< on this computer
+    QMap<QString, int>
+        daysOfExports {}; ///< that exported kubeconfigs and talosconfigs have left, by file
 
     /// Whether anything of the castle is there, or may be where nobody can look.
     [[nodiscard]] bool isDeployed() const;

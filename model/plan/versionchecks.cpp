@@ -49,15 +49,14 @@ void addGrowthNotes(PlanDraft &draft, const Machine &machine)
 /// To the next release on the way.
 QString upgradeCommand(const PlanDraft &draft, const Machine &machine)
 {
-    Castle next = draft.castle;
-    next.versions.talos = catalogue(Product::Talos)
-                              .path(draft.world.machines.value(machine.id).talosVersion,
-                                  draft.castle.versions.talos)
-                              .first();
+    const QString next = catalogue(Product::Talos)
+                             .path(draft.world.machines.value(machine.id).talosVersion,
+                                 draft.castle.versions.talos)
+                             .first();
     const IpAddress address
         = draft.world.machines.value(machine.id).address.value_or(machine.address());
-    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(
-        address.toString(), installerImage(next, kindAt(draft.castle, machine.host).platform));
+    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(address.toString(),
+        installerImage(draft.castle, kindAt(draft.castle, machine.host).platform, next));
 }
 
 } // namespace

@@ -4,6 +4,8 @@
 
 #include "model/versions/locks.h"
 
+#include <QRegularExpression>
+
 namespace castello {
 
 namespace {
@@ -13,12 +15,37 @@ bool takes(const Release &release, QStringView kubernetes)
     return release.kubernetes.contains(minorVersion(kubernetes).value_or(0));
 }
 
+bool isFinalRelease(const QString &version)
+{
+    static const QRegularExpression form(QStringLiteral(R"(\Av\d{1,3}\.\d{1,3}\.\d{1,3}\z)"));
+    return form.match(version).hasMatch();
+}
+
+QList<Release> releasesOf(Product product, const QStringList &published)
+{
+    const ProductVersions &known = catalogue(product);
+    QStringList circumstances;
+    std::ranges::transform(known.advisories, std::back_inserter(circumstances), &Advisory::with);
+    QList<Release> releases = known.releases;
+    for (const QString &version : product == Product::Talos ? published : QStringList()) {
+        for (Release &release : releases) {
+            if (isFinalRelease(version)
+                && version.section(u'.', 0, 1) == release.version.section(u'.', 0, 1)
+                && isOlderVersion(release.version, version)
+                && known.advisoriesOf(version, circumstances).isEmpty()) {
+                release.version = version;
+            }
+        }
+    }
+    return releases;
+}
+
 /// The locked one when there is no newer.
 template <class Fits>
-QString newestThat(Product product, QString locked, Fits fits)
+QString newestThat(const QList<Release> &releases, QString locked, Fits fits)
 {
     QString newest = std::move(locked);
-    for (const Release &release : catalogue(product).releases) {
+    for (const Release &release : releases) {
         if (isOlderVersion(newest, release.version) && fits(release)) {
             newest = release.version;
         }
@@ -28,11 +55,11 @@ QString newestThat(Product product, QString locked, Fits fits)
 
 } // namespace
 
-QList<VersionOffer> versionOffers(const Castle &castle)
+QList<VersionOffer> versionOffers(const Castle &castle, const QStringList &published)
 {
     QList<VersionOffer> offers;
     const auto offer = [&](Product which, const QString &locked, auto fits) {
-        const QString newest = newestThat(which, locked, fits);
+        const QString newest = newestThat(releasesOf(which, published), locked, fits);
         if (!locked.isEmpty() && newest != locked) {
             offers.append({catalogue(which).key, catalogue(which).title, locked, newest});
         }
@@ -58,6 +85,18 @@ QList<VersionOffer> versionOffers(const Castle &castle)
         });
     }
     return offers;
+}
+
+QString newerThanCatalogue(const QStringList &published)
+{
+    const ProductVersions &known = catalogue(Product::Talos);
+    QString newest = known.releases.last().version;
+    for (const QString &version : published) {
+        if (isFinalRelease(version) && isOlderVersion(newest, version)) {
+            newest = version;
+        }
+    }
+    return known.findRelease(newest) ? QString() : newest;
 }
 
 } // namespace castello

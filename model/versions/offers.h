@@ -18,6 +18,13 @@ struct VersionOffer
 
 /// For each product the newest release of the catalogue that one deploy can reach. Talos and
 /// Kubernetes go together if both offers are taken, and Talos's also by itself.
-[[nodiscard]] QList<VersionOffer> versionOffers(const Castle &castle);
+/// `published`: releases of Talos that an Image Factory lists; they renew the catalogue's patch
+/// releases, but for those with a known fault.
+[[nodiscard]] QList<VersionOffer> versionOffers(
+    const Castle &castle, const QStringList &published = {});
+
+/// The newest of those releases, if its minor version is one that this Castello does not know; else
+/// empty.
+[[nodiscard]] QString newerThanCatalogue(const QStringList &published);
 
 } // namespace castello

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """An upgrade over the real protocols: both of Talos's ways to install, and Kubernetes."""
 
+import shutil
 import unittest
 
 from workbench import SampleCase, on_lab
@@ -33,6 +34,18 @@ class Upgrading(SampleCase):
         self.assertEqual([machine["talos"] for machine in status["machines"]], ["v1.14.0"] * 2)
         self.assertEqual(status["available"], {})
         self.assertIn("No changes", self.ok(self.bench.run(*on_lab("plan", self.castle))).out)
+
+        for command in ("versions", "status"):
+            self.assertEqual(self.ok(self.bench.run(*on_lab(command, self.castle, "--json"))).json()["available"], {"talos": "v1.14.19"})
+
+        self.set(cluster_etcdSnapshotInterval="1d")
+        shutil.rmtree(next(self.bench.folder.rglob("backups/etcd")))  # the upgrade has just taken one
+        self.assertIn("etcd snapshot saved", self.ok(self.bench.run(*on_lab("upkeep", self.castle))).out)
+        self.assertIn("Nothing is due", self.ok(self.bench.run(*on_lab("upkeep", self.castle))).out)
+        export = ("talosconfig", self.castle, "--provider", "lab", "--out", "my.talosconfig")
+        self.ok(self.bench.run(*export))
+        self.assertIn("is there already", self.ok(self.bench.run(*export), 1).err)
+        self.assertRegex(self.bench.run(*on_lab("health", self.castle, "--all")).out, r"my.talosconfig.*364 days left")
 
 
 if __name__ == "__main__":

@@ -3,8 +3,33 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "backends/engine/files/generate.h"
+#include "backends/engine/upkeep/exports.h"
+#include "model/base/text.h"
+
+#include <QFileInfo>
 
 namespace castello::cli {
+
+namespace {
+
+Result<int> handOut(
+    const Site &site, const GeneratedFile &config, const QString &path, const Console &console)
+{
+    if (path.isEmpty()) {
+        console.print(QString::fromUtf8(config.content).trimmed());
+        return 0;
+    }
+    if (QFileInfo::exists(path)) { // and may lead to other clusters
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 is there already; name another file, or delete it first").arg(path));
+    }
+    return saveExport(site.stateFolder, path, config.content).transform([&] {
+        console.print(Text::tr("Saved to %1, for you alone to read.").arg(path));
+        return 0;
+    });
+}
+
+} // namespace
 
 Async<int> kubeconfig(Arguments arguments, const Console *console, std::stop_token stop)
 {
@@ -14,8 +39,19 @@ Async<int> kubeconfig(Arguments arguments, const Console *console, std::stop_tok
     }
     CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
     CASTELLO_CO_TRY(file, administratorKubeconfig(site, stop));
-    console->print(QString::fromUtf8(file.content).trimmed());
-    co_return 0;
+    co_return handOut(*site, file, arguments.output, *console);
+}
+
+Async<int> talosconfig(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    auto opened = openCastle(arguments.positional.first(), *console);
+    if (!opened) {
+        co_return std::unexpected(opened.error());
+    }
+    CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
+    CASTELLO_CO_TRY(file,
+        clientTalosconfig(site, {arguments.role}, std::chrono::hours {arguments.hours}, stop));
+    co_return handOut(*site, file, arguments.output, *console);
 }
 
 } // namespace castello::cli

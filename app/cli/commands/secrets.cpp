@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/files/generate.h"
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "model/base/text.h"
@@ -65,19 +64,6 @@ Async<int> secretsExport(Arguments arguments, const Console *console, std::stop_
     }
     const Secret text = writeSecretsYaml(site->access().bundle);
     console->print(QString::fromUtf8(text.reveal()).trimmed());
-    co_return 0;
-}
-
-Async<int> talosconfig(Arguments arguments, const Console *console, std::stop_token stop)
-{
-    auto opened = openCastle(arguments.positional.first(), *console);
-    if (!opened) {
-        co_return std::unexpected(opened.error());
-    }
-    CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
-    CASTELLO_CO_TRY(file,
-        clientTalosconfig(site, {arguments.role}, std::chrono::hours {arguments.hours}, stop));
-    console->print(QString::fromUtf8(file.content).trimmed());
     co_return 0;
 }
 

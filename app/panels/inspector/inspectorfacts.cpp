@@ -163,10 +163,10 @@ QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)
         {Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id), true}};
 }
 
-QList<InspectorFact> castleFacts(const Castle &castle)
+QList<InspectorFact> castleFacts(const Castle &castle, const QStringList &published)
 {
     QList<InspectorFact> facts;
-    for (const VersionOffer &offer : versionOffers(castle)) {
+    for (const VersionOffer &offer : versionOffers(castle, published)) {
         facts.append({offer.title, Text::tr("%1 is available").arg(offer.offered)});
     }
     facts.append({Text::tr("Identity"),
@@ -193,7 +193,8 @@ QList<InspectorFact> serviceFacts(const LiveState &live, const QString &item)
 
 } // namespace
 
-QList<InspectorFact> factsOf(const Castle &castle, const LiveState &live, const QString &path)
+QList<InspectorFact> factsOf(
+    const Castle &castle, const LiveState &live, const QString &path, const QStringList &published)
 {
     switch (itemKindAt(path).value_or(ItemKind::Castle)) {
     case ItemKind::Machine:
@@ -203,7 +204,7 @@ QList<InspectorFact> factsOf(const Castle &castle, const LiveState &live, const 
     case ItemKind::Group:
         return groupFacts(castle, path.section(u'.', 1));
     case ItemKind::Castle:
-        return castleFacts(castle);
+        return castleFacts(castle, published);
     default:
         return serviceFacts(live, path);
     }

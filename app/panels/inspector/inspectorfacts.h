@@ -21,7 +21,10 @@ struct InspectorFact
 
 /// What is known about one item beyond its fields; empty for most. Precondition: as machinesOf for
 /// machines; a castle with errors may have fewer.
-[[nodiscard]] QList<InspectorFact> factsOf(
-    const Castle &castle, const LiveState &live, const QString &path);
+/// `published`: as versionOffers.
+[[nodiscard]] QList<InspectorFact> factsOf(const Castle &castle,
+    const LiveState &live,
+    const QString &path,
+    const QStringList &published = {});
 
 } // namespace castello

@@ -13,6 +13,7 @@
 #include "app/providers/providerpage.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/style/icons.h"
+#include "backends/engine/upkeep/publishedversions.h"
 #include "qml/theme/theme.h"
 
 #include <QCoreApplication>
@@ -52,6 +53,7 @@ InspectorPanel::InspectorPanel(Workspace *workspace, QWidget *parent)
     });
     connect(&workspace->live, &LiveState::planChanged, this, &InspectorPanel::showFindings);
     connect(&workspace->live, &LiveState::worldChanged, this, &InspectorPanel::showActions);
+    connect(&workspace->run, &RunController::offersChanged, this, &InspectorPanel::showFacts);
     connect(&workspace->run, &RunController::placeChanged, this, &InspectorPanel::showActions);
     connect(&workspace->live, &LiveState::itemChanged, this, [this](const QString &path) {
         if (m_workspace->selection.current() == path) {
@@ -337,8 +339,11 @@ void InspectorPanel::showFacts()
 {
     const QStringList paths = m_workspace->selection.paths();
     const bool isOne = paths.size() <= 1;
+    const QStringList published = paths.value(0).isEmpty()
+        ? publishedVersions(m_workspace->run.journalFolder())
+        : QStringList();
     QList<InspectorFact> now = isOne
-        ? factsOf(m_workspace->session.castle(), m_workspace->live, paths.value(0))
+        ? factsOf(m_workspace->session.castle(), m_workspace->live, paths.value(0), published)
         : QList<InspectorFact>();
     QList<InspectorFact> advanced = now;
     now.removeIf([](const InspectorFact &fact) { return fact.isAdvanced; });

@@ -34,7 +34,8 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     m_kind->addItems({tr("Cut a host's power"),
         tr("Crash a machine"),
         tr("Fill a machine's disk"),
-        tr("Renumber by DHCP")}); // as Drill::Kind
+        tr("Renumber by DHCP"),
+        tr("Lose etcd and recover")}); // as Drill::Kind
     m_target->setObjectName(u"drillTarget"_s);
     m_target->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_start->setObjectName(u"drillStart"_s);
@@ -87,14 +88,15 @@ void DrillPanel::listTargets()
     names.sort();
     m_target->clear();
     m_target->addItems(names);
-    m_target->setHidden(kind == Drill::Kind::Dhcp);
+    m_target->setHidden(kind >= Drill::Kind::Dhcp);
 }
 
 void DrillPanel::start()
 {
     using namespace std::chrono_literals;
     const auto &world = m_workspace->live.world();
-    if (m_job.isOn() || !world || m_workspace->run.place() != Place::Lab) {
+    const auto site = m_workspace->run.livingSite();
+    if (m_job.isOn() || !world || !site || m_workspace->run.place() != Place::Lab) {
         return;
     }
     // Long enough to be watched, however fast the lab goes.
@@ -102,7 +104,11 @@ void DrillPanel::start()
     const auto watchable = std::clamp(std::chrono::seconds(qRound(world->speed * 18)),
         std::chrono::seconds(2min),
         std::chrono::seconds(20min));
-    m_drill = {kind, m_target->currentText(), kind == Drill::Kind::Dhcp ? 1min : watchable};
+    m_drill = {kind,
+        m_target->currentText(),
+        kind == Drill::Kind::Dhcp           ? 1min
+            : kind == Drill::Kind::LostEtcd ? 3min
+                                            : watchable};
     DrillOrder order {m_drill, {}, m_workspace->session.castle().apps.keys()};
     for (const ObservedVm &vm : world->ownership.ours) {
         order.vms.append(vm.id);
@@ -112,8 +118,13 @@ void DrillPanel::start()
     m_model->clear(m_drill.duration + 2min);
     m_report->tell(titleOf(m_drill), {tr("The report follows when everything is up again.")});
     const auto tell = m_job.relay<Vitals>([this](const Vitals &sample) { take(sample); });
-    m_job.start<void>(
-        [order, tell](const std::stop_token &stop) { return runDrill(order, tell, stop); },
+    m_job.startAt<void>(
+        *site,
+        [order, tell](const SitePointer &at, const std::stop_token &stop) {
+            return order.drill.kind == Drill::Kind::LostEtcd
+                ? runRecoveryDrill(at, order, tell, stop)
+                : runDrill(order, tell, stop);
+        },
         [this](const Result<void> &outcome) { end(outcome); });
     showState();
 }

@@ -229,6 +229,11 @@ void CastleMonitor::take(const HealthNews &news)
     if (m_health.attentionCount() != attention) {
         Q_EMIT attentionChanged(attention);
     }
+    if (const auto site = m_run->livingSite(); m_watch.isOn() && site
+        && site->castle.cluster.etcdSnapshotInterval != m_castle.cluster.etcdSnapshotInterval) {
+        m_watch.abandon(); // a schedule holds without a deploy
+        begin();
+    }
 }
 
 // Talos may be ready after Kubernetes says so, which the watch does not see as a change.
@@ -307,6 +312,7 @@ void CastleMonitor::begin()
     m_isRefused = false;
     m_shared = std::make_shared<WatchShare>(); // the watch before may still be ending
     m_shared->pace->pulse = m_isActive ? WatchPace::kInFront : WatchPace::kBehind;
+    m_shared->pace->keepsUp = true;
     const TellNews relay
         = m_watch.relay<HealthNews>([this](const HealthNews &news) { take(news); });
     m_watch.start<void>(

@@ -47,6 +47,10 @@ void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *
         Text::tr("Renu&mber by DHCP"),
         Text::tr("A drill in the lab: every host reboots, which gives machines without a static "
                  "address a new one"));
+    add(Drill::Kind::LostEtcd,
+        Text::tr("Lose &etcd and recover"),
+        Text::tr("A drill in the lab: every control plane loses its etcd, which is then recovered "
+                 "from a snapshot"));
 }
 
 } // namespace castello

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/kubeconfigcommand.h"
 
+#include "backends/engine/upkeep/exports.h"
 #include "model/base/shellword.h"
 
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QPointer>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -54,12 +54,8 @@ void KubeconfigCommand::askWhere(const QByteArray &kubeconfig)
 
 void KubeconfigCommand::save(const QByteArray &kubeconfig, const QString &path)
 {
-    QSaveFile file(path);
-    const bool isOpen = file.open(QIODevice::WriteOnly)
-        && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner); // before anything is in it
-    if (!isOpen || file.write(kubeconfig) < 0 || !file.commit()) {
-        tell(Message::Kind::Error,
-            tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
+    if (const auto saved = saveExport(m_workspace->run.journalFolder(), path, kubeconfig); !saved) {
+        tell(Message::Kind::Error, saved.error().toString());
         return;
     }
     tell(Message::Kind::Success,

@@ -16,6 +16,22 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// What is encrypted for a file: its own mapping, or all of its text as one value.
+Result<YamlValue> encryptedForm(const GeneratedFile &file)
+{
+    const auto documents = readYamlDocuments(file.content);
+    if (!documents) {
+        return failure(ErrorCode::Unexpected,
+            Text::tr("%1 is not YAML: a mistake of Castello").arg(file.path));
+    }
+    if (documents->size() == 1 && documents->first().isMapping()) {
+        return documents->first();
+    }
+    return YamlValue::mapping({{u"data"_s, QString::fromUtf8(file.content)}});
+}
+
+} // namespace
+
 std::optional<QByteArray> readIfThere(const QString &path)
 {
     QFile file(path);
@@ -38,22 +54,6 @@ Result<void> writeWhole(const QString &path, const QByteArray &content)
     }
     return {};
 }
-
-/// What is encrypted for a file: its own mapping, or all of its text as one value.
-Result<YamlValue> encryptedForm(const GeneratedFile &file)
-{
-    const auto documents = readYamlDocuments(file.content);
-    if (!documents) {
-        return failure(ErrorCode::Unexpected,
-            Text::tr("%1 is not YAML: a mistake of Castello").arg(file.path));
-    }
-    if (documents->size() == 1 && documents->first().isMapping()) {
-        return documents->first();
-    }
-    return YamlValue::mapping({{u"data"_s, QString::fromUtf8(file.content)}});
-}
-
-} // namespace
 
 QString encryptedPath(const QString &path)
 {

@@ -20,6 +20,10 @@ struct FileEncryption
     QDateTime now; ///< UTC
 };
 
+[[nodiscard]] std::optional<QByteArray> readIfThere(const QString &path);
+/// Whole or not at all, with its folder. Errors: the path and the remedy.
+[[nodiscard]] Result<void> writeWhole(const QString &path, const QByteArray &content);
+
 /// Where a secret file is written: `talosconfig` → `talosconfig.sops.yaml`.
 [[nodiscard]] QString encryptedPath(const QString &path);
 

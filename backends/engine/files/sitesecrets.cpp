@@ -3,6 +3,7 @@
 #include "backends/engine/files/sitesecrets.h"
 
 #include "backends/engine/site.h"
+#include "backends/engine/upkeep/exports.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
@@ -157,6 +158,9 @@ Async<QString> keepKubeconfig(SitePointer site, Secret kubeconfig, std::stop_tok
     if (const auto written = writeGeneratedFiles(site->filesFolder, {file}, encryption); !written) {
         co_return std::unexpected(written.error());
     }
+    // Else the next upkeep finds it.
+    (void)rememberExport(
+        site->stateFolder, QDir(site->filesFolder).filePath(writtenPath(file)), file.content);
     co_return QString(site->filesFolder);
 }
 

@@ -3,6 +3,7 @@
 #include "backends/engine/health/healthwatch.h"
 
 #include "backends/engine/site.h"
+#include "backends/engine/upkeep/upkeep.h"
 #include "backends/kubernetes/kubernetesstreams.h"
 #include "model/health/workloads.h"
 
@@ -99,6 +100,32 @@ Async<void> choreLoop(HealthWatch *watch)
             || isRound) { // by their start: a backup takes hours
             CASTELLO_CO_CHECK(lookAtTasks(lookout, lookout->site->now().addDays(-1), watch->stop));
         }
+    }
+}
+
+Async<void> upkeepLoop(HealthWatch *watch)
+{
+    const LookoutPointer lookout = watch->lookout;
+    for (;;) {
+        Result<QList<Chore>> chores;
+        if (watch->pace->keepsUp) {
+            chores = co_await keepUp(lookout->cluster, watch->stop);
+        }
+        const QDateTime now = lookout->site->now();
+        for (const Chore &chore : chores.value_or(QList<Chore>())) { // a failure is told once a day
+            const QString when
+                = chore.hasFailed ? now.date().toString(Qt::ISODate) : now.toString(Qt::ISODate);
+            lookout->pendingEvents.append({u"upkeep/%1/%2"_s.arg(chore.subject, when),
+                now,
+                CastleEvent::Source::Castello,
+                chore.hasFailed,
+                chore.subject,
+                {},
+                u"Upkeep"_s,
+                quoted(chore.words)});
+        }
+        lookAtUpkeep(*lookout->site, lookout->seen);
+        CASTELLO_CO_CHECK(watch->clock()->sleepFor(watch->pulse() * kPulsesARound, watch->stop));
     }
 }
 
@@ -245,6 +272,7 @@ Async<void> watchHealth(LookoutPointer lookout,
     loops.push_back(pulseLoop(&watch));
     loops.push_back(choreLoop(&watch));
     loops.push_back(usageLoop(&watch));
+    loops.push_back(upkeepLoop(&watch));
     for (const Watched kind : allWatched()) {
         loops.push_back(kindLoop(&watch, kind));
     }

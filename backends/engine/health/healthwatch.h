@@ -15,6 +15,8 @@ struct WatchPace
 
     std::chrono::seconds pulse = kInFront; ///< of real time, also in a lab that is faster
     Bell lookNow {};
+    bool keepsUp
+        = false; ///< whether it also does what is due (upkeep/upkeep.h), and tells that as events
 };
 
 /// Keeps what firstNews told up to date, and its records. While nothing changes, each pulse costs

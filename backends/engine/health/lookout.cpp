@@ -7,6 +7,7 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
+#include "backends/engine/upkeep/upkeep.h"
 #include "backends/kubernetes/kubernetesstreams.h"
 #include "model/base/text.h"
 #include "model/edit/itempath.h"
@@ -231,6 +232,7 @@ Async<LookoutPointer> inspect(SitePointer site, std::stop_token stop)
                      "file from Git")
                 .arg(bundlePath(*site)));
     }
+    lookAtUpkeep(*site, lookout->seen);
     CASTELLO_CO_CHECK(lookAtObjects(lookout, Watched::KubernetesNodes, stop));
     auto machines = lookAtMachines(lookout, lookout->seen.machines.keys(), stop);
     const QList<Watched> rest

@@ -128,6 +128,14 @@ Async<void> observeKubernetes(ClusterPointer cluster, ObservedWorld *world, std:
         world->kubernetesNodes.insert(found.name, machine.uuid);
         const auto it = world->machines.find(machine);
         if (it == world->machines.end()) {
+            // Its VM is gone. The one that is made anew inherits our marks, with nothing installed.
+            if (cluster->findMachine(machine)
+                && (found.isCordonedByUs || !found.upgradeMark.isEmpty())) {
+                ObservedMachine &heir = world->machines[machine];
+                heir.isCordonedByUs = found.isCordonedByUs;
+                heir.upgrade.state = found.upgradeMark.isEmpty() ? UpgradeMark::State::None
+                                                                 : UpgradeMark::State::Begun;
+            }
             continue;
         }
         it->isKubernetesNode = true;

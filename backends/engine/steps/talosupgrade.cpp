@@ -40,9 +40,7 @@ struct TalosUpgrade
     [[nodiscard]] bool isDone() const { return !isOlderVersion(running, step.version); }
     [[nodiscard]] QString installer() const
     {
-        Castle castle = cluster->castle;
-        castle.versions.talos = step.version;
-        return installerImage(castle, cluster->platformOf(machine.host));
+        return installerImage(cluster->castle, cluster->platformOf(machine.host), step.version);
     }
 };
 
@@ -58,6 +56,19 @@ Async<void> lookAtBoot(TalosUpgrade *it)
     co_return {};
 }
 
+Async<void> requireOwnMachine(const TalosUpgrade *it)
+{
+    CASTELLO_CO_CHECK(learnSystemUuid(it->cluster, it->machine.id, it->stop));
+    const std::function ask = [it] { return it->talos->systemUuid(it->stop); };
+    CASTELLO_CO_TRY(uuid, persist<QUuid>(it->cluster, ask, it->stop));
+    if (uuid != it->cluster->systemUuidOf(it->machine.id)) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr("another machine answers in place of %1; nothing was sent to it")
+                .arg(it->machine.name));
+    }
+    co_return {};
+}
+
 Async<TalosUpgrade> beginUpgrade(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
@@ -66,6 +77,7 @@ Async<TalosUpgrade> beginUpgrade(
         co_return std::unexpected(machine.error());
     }
     TalosUpgrade upgrade {cluster, step, *machine, cluster->runningTalos(*machine), context, stop};
+    CASTELLO_CO_CHECK(requireOwnMachine(&upgrade));
     CASTELLO_CO_CHECK(lookAtBoot(&upgrade));
     co_return upgrade;
 }
@@ -139,9 +151,9 @@ Async<void> rebootInto(TalosUpgrade *it)
         look,
         kBootPatience + kInstallerGrace,
         Text::tr("the upgrade has waited in vain for %1, and leaves it alone. Open its console: if "
-                 "it starts "
-                 "again and again, choose the older Talos in its boot menu, and keep that with "
-                 "“talosctl rollback”. Then deploy again"),
+                 "it starts again and again, choose the older Talos in its boot menu, and keep "
+                 "that with “talosctl rollback”; if the menu has none, destroy its VM, which a "
+                 "deploy with the old versions makes anew. Then deploy again"),
         it->context,
         it->stop));
     co_return co_await lookAtBoot(it);
@@ -168,14 +180,6 @@ Async<void> callInstaller(const TalosUpgrade *it, QString pulled)
 Async<void> installOnce(TalosUpgrade *it, bool mayBeRepeated)
 {
     CASTELLO_CO_TRY(pulled, pullFor(it));
-    CASTELLO_CO_CHECK(learnSystemUuid(it->cluster, it->machine.id, it->stop));
-    const std::function ask = [it] { return it->talos->systemUuid(it->stop); };
-    CASTELLO_CO_TRY(uuid, persist<QUuid>(it->cluster, ask, it->stop));
-    if (uuid != it->cluster->systemUuidOf(it->machine.id)) {
-        co_return failure(ErrorCode::InvalidInput,
-            Text::tr("another machine answers in place of %1; nothing was sent to it")
-                .arg(it->machine.name));
-    }
     // A drain takes long: another member may have failed meanwhile, or this one rebooted.
     CASTELLO_CO_CHECK(awaitEtcdElsewhere(it->cluster, it->step, it->context, it->stop));
     CASTELLO_CO_CHECK(lookAtBoot(it));
@@ -238,6 +242,8 @@ Async<QString> pullInstaller(
 {
     CASTELLO_CO_TRY(upgrade, beginUpgrade(cluster, step, context, stop));
     if (!upgrade.isDone()) {
+        // The factory builds only what it was told of; where it cannot be told, the pull says so.
+        co_await cluster->registerSchematicOf(upgrade.machine, stop);
         CASTELLO_CO_CHECK(pullFor(&upgrade));
     }
     co_return Text::tr("has what it needs for %1").arg(step.version);

@@ -117,7 +117,7 @@ Error failedPull(const Error &error, const QString &machine, const QString &imag
     Error told = error;
     if (!mayPass(error) && error.code != ErrorCode::Cancelled) {
         told.message = Text::tr(
-            "%1 cannot pull %2, and was not changed. See that this release exists, that the "
+            "%1 cannot pull %2, and stays on its release. See that this release exists, that the "
             "machine reaches its registry and that its disk has room; then deploy again")
                            .arg(machine, image);
     }

@@ -52,4 +52,12 @@ const TalosCluster *EtcdArchive::find(const QByteArray &database) const
     return found == m_kept.end() ? nullptr : found->second.get();
 }
 
+const TalosCluster *EtcdArchive::latestOf(const ClusterIdentity &identity) const
+{
+    const auto found = std::find_if(m_kept.rbegin(), m_kept.rend(), [&identity](const auto &entry) {
+        return entry.second->identity == identity;
+    });
+    return found == m_kept.rend() ? nullptr : found->second.get();
+}
+
 } // namespace castello::lab

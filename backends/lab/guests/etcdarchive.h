@@ -10,6 +10,7 @@
 namespace castello::lab {
 
 struct TalosCluster;
+struct ClusterIdentity;
 
 /// What etcd databases hold that left their machine: the Kubernetes of then. Their bytes say only
 /// which of them it is, so that a lab that was emptied knows none of before.
@@ -23,6 +24,7 @@ public:
     [[nodiscard]] QByteArray keep(const TalosCluster &cluster);
     /// Null for what is no database of this lab.
     [[nodiscard]] const TalosCluster *find(const QByteArray &database) const;
+    [[nodiscard]] const TalosCluster *latestOf(const ClusterIdentity &identity) const;
 
 private:
     std::map<QByteArray, std::unique_ptr<const TalosCluster>> m_kept; ///< by first page

@@ -216,7 +216,10 @@ CallResult<QByteArray> readFile(const TalosMachine &machine, const QString &path
     if (path != u"/proc/sys/kernel/random/boot_id") {
         return refuse(CallCode::Unknown, u"stat %1: no such file or directory"_s.arg(path));
     }
-    const QString start = u"%1 %2"_s.arg(machine.vmid()).arg(machine.boot());
+    // With the time of the boot: a VM that is made anew repeats no id.
+    const QString start
+        = u"%1 %2"_s.arg(machine.boot())
+              .arg(machine.session().events.value(0).time.time_since_epoch().count());
     return QUuid::createUuidV5(machine.hardware().smbiosUuid, start)
                .toByteArray(QUuid::WithoutBraces)
         + '\n';

@@ -4,6 +4,7 @@
 
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/guests/flux/longhorn.h"
+#include "backends/lab/guests/machinecalls.h"
 #include "backends/lab/shell/universe.h"
 
 #include <QJsonArray>
@@ -31,11 +32,13 @@ QJsonObject gaugeJson(const QString &kind, qsizetype up, qsizetype wanted, const
     return {{u"kind"_s, kind}, {u"name"_s, name}, {u"up"_s, up}, {u"wanted"_s, wanted}};
 }
 
-QJsonArray gaugesOf(const TalosCluster &cluster, const QStringList &up, const QJsonArray &spaces)
+QJsonArray gaugesOf(
+    const TalosCluster &cluster, bool hasEtcd, const QStringList &up, const QJsonArray &spaces)
 {
     const auto &members = cluster.etcd.members();
-    QJsonArray gauges {
-        gaugeJson(u"etcd"_s, std::ranges::count_if(members, &EtcdMember::isUp), members.size()),
+    QJsonArray gauges {gaugeJson(u"etcd"_s,
+                           hasEtcd ? std::ranges::count_if(members, &EtcdMember::isUp) : 0,
+                           members.size()),
         gaugeJson(u"machines"_s, up.size(), cluster.kubernetes.members().size())};
     if (const QStringList holders = longhornMachines(cluster.objects).mid(0, 3);
         !holders.isEmpty()) { // as keepLonghornVolumes
@@ -72,6 +75,20 @@ QString beginDrill(Universe &universe, const QJsonObject &request)
     const QString kind = request[u"kind"].toString();
     const QString target = request[u"target"].toString();
     const std::chrono::seconds duration(std::max(request[u"seconds"].toInt(), 1));
+    if (kind == u"lost-etcd") { // for good: nothing here puts it right
+        for (const TalosMachine *machine : drilledMachines(universe, request)) {
+            if (machine->disk().hasEtcdData) {
+                (void)reset(universe.guests,
+                    *universe.guests.machine(machine->vmid()),
+                    false,
+                    {.reboots = true,
+                        .wipesEverything = false,
+                        .wipesState = false,
+                        .wipesEphemeral = true});
+            }
+        }
+        return {};
+    }
     QSet<QString> hosts;
     for (const TalosMachine *machine : drilledMachines(universe, request)) {
         if (kind == u"dhcp" || (kind == u"power-cut" && machine->hardware().host == target)) {
@@ -97,10 +114,15 @@ QString beginDrill(Universe &universe, const QJsonObject &request)
 QJsonObject vitalsOf(Universe &universe, const QJsonObject &request)
 {
     const TalosCluster *cluster = nullptr;
+    bool hasEtcd = false;
     QStringList up;
     QJsonArray running;
     for (const TalosMachine *machine : drilledMachines(universe, request)) {
         cluster = universe.guests.cluster(machine->disk().config->identity);
+        hasEtcd = cluster != nullptr;
+        if (!hasEtcd) { // the pods of workers run on
+            cluster = universe.guests.snapshots.latestOf(machine->disk().config->identity);
+        }
         if (machine->stage() != TalosMachine::Stage::Running || cluster == nullptr) {
             continue;
         }
@@ -116,7 +138,8 @@ QJsonObject vitalsOf(Universe &universe, const QJsonObject &request)
     return {{u"time"_s, qint64(universe.scheduler.now().time_since_epoch().count())},
         {u"machines"_s, running},
         {u"gauges"_s,
-            cluster ? gaugesOf(*cluster, up, request[u"namespaces"].toArray()) : QJsonArray()}};
+            cluster ? gaugesOf(*cluster, hasEtcd, up, request[u"namespaces"].toArray())
+                    : QJsonArray()}};
 }
 
 } // namespace castello::lab

@@ -264,4 +264,14 @@ Result<void> checkPair(const CertificateAndKey &pair)
     return openPair(pair).transform([](const OpenPair &) { });
 }
 
+bool isSignedBy(const QByteArray &certificate, const QByteArray &authority)
+{
+    const auto leaf = readCertificate(certificate);
+    const auto signer = readCertificate(authority);
+    const bool isSigned
+        = leaf && signer && X509_verify(leaf->get(), X509_get0_pubkey(signer->get())) == 1;
+    ERR_clear_error();
+    return isSigned;
+}
+
 } // namespace castello

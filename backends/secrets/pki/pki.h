@@ -50,4 +50,7 @@ struct CertificateProfile
 /// Whether certificate and key can be read and belong together. Errors: InvalidInput, saying which.
 [[nodiscard]] Result<void> checkPair(const CertificateAndKey &pair);
 
+/// Whether the authority's key signed it, whatever the time. False for what cannot be read.
+[[nodiscard]] bool isSignedBy(const QByteArray &certificate, const QByteArray &authority);
+
 } // namespace castello

@@ -179,7 +179,7 @@ TalosSettings talosSettings(
         settings.labels.insert(kMachineLabel, machine.id.toString());
     }
     settings.installSlot = platform.installDisk;
-    settings.installerImage = installerImage(castle, platform);
+    settings.installerImage = installerImage(castle, platform, castle.versions.talos);
     return settings;
 }
 

@@ -107,14 +107,14 @@ QString schematicId(const Schematic &schematic)
         QCryptographicHash::hash(canonicalText(schematic), QCryptographicHash::Sha256).toHex());
 }
 
-QString installerImage(const Castle &castle, const TalosPlatform &platform)
+QString installerImage(const Castle &castle, const TalosPlatform &platform, const QString &version)
 {
     return u"%1/%2-installer/%3:%4"_s.arg(castle.sources.imageFactory.isEmpty()
             ? QString(kFactory)
             : serverOf(castle.sources.imageFactory),
         platform.name,
         schematicId(schematicOf(castle, platform)),
-        castle.versions.talos);
+        version);
 }
 
 } // namespace castello

@@ -55,6 +55,7 @@ struct Schematic
 
 /// Reference of the installer that later upgrades start from; of the same platform as the image, or
 /// the machine loses its network at the next boot (siderolabs/talos issue 10949).
-[[nodiscard]] QString installerImage(const Castle &castle, const TalosPlatform &platform);
+[[nodiscard]] QString installerImage(
+    const Castle &castle, const TalosPlatform &platform, const QString &version);
 
 } // namespace castello

@@ -223,6 +223,24 @@ private Q_SLOTS:
         awaitReport(u"came back with theirs, which are static"_s);
     }
 
+    void recoversItsEtcd()
+    {
+        m_stage->window->actionRegistry()->action(u"drill.lost-etcd"_s)->trigger();
+        awaitReport(u"etcd members: no quorum for"_s);
+    }
+
+    void checksForNewerVersions()
+    {
+        workspace().selection.select(QString());
+        m_stage->window->actionRegistry()->action(u"castle.versions"_s)->trigger();
+        const auto isOffered = [this] {
+            return std::ranges::contains(m_stage->window->findChildren<QLabel *>(),
+                u"v1.14.19 is available"_s,
+                &QLabel::text);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(isOffered(), kLong);
+    }
+
     void destroysWithoutTyping()
     {
         click(u"destroyButton"_s);

@@ -31,6 +31,7 @@ castello_add_test(tst_layerbelow LINK castello_test_castlestage)
 castello_add_test(tst_offline LINK castello_test_castlestage)
 castello_add_test(tst_talosways LINK castello_test_castlestage)
 castello_add_test(tst_upgrades LINK castello_test_castlestage)
+castello_add_test(tst_upkeep LINK castello_test_castlestage)
 
 castello_add_test(etcd/tst_etcdbackups LINK castello_engine)
 castello_add_test(health/tst_healthrecords LINK castello_engine)

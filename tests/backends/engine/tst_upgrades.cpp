@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // Two lines of a living castle are raised, and all that may go wrong on the way does.
+#include "backends/lab/guests/upgradecalls.h"
 #include "model/versions/talosrelease.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
@@ -308,6 +309,43 @@ private Q_SLOTS:
         stage.universe.guests.mishaps = {};
         QCOMPARE(deployFailure(stage), QString());
         QCOMPARE(fleetOf(stage), u"v1.14.0 v1.33.6"_s);
+    }
+
+    // Somebody installs a second time before the reboot, and the new release then fails.
+    void namesAWayOnForAMachineThatLostItsSlot()
+    {
+        LivingStage stage(oldCastle(withoutFlux(), u"v1.13.9"_s));
+        lab::GuestPark &park = stage.universe.guests;
+        park.mishaps.add(lab::Mishap::FailingRelease, u"v1.14.0"_s);
+        stage.arrived = [&park](const QString &call) {
+            if (lab::TalosMachine &first = *park.machine(400);
+                call.endsWith(u" Reboot") && park.lostSlots == 0) {
+                QVERIFY(lab::install(park, first, first.session().pulled.last()));
+            }
+        };
+        stage.castle.versions.talos = u"v1.14.0"_s;
+        CASTELLO_SAYS(deployFailure(stage), u"if the menu has none, destroy its VM");
+        QCOMPARE(park.lostSlots, 1);
+        QVERIFY(park.machine(400)->disk().isWiped);
+        QVERIFY(park.machine(401)->disk().cluster->etcd.hasQuorum());
+
+        stage.universe.world.removeVm(400);
+        stage.castle.versions.talos = u"v1.13.9"_s;
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(fleetOf(stage), u"v1.13.9 v1.33.6"_s);
+        QVERIFY(isSettled(stage));
+    }
+
+    void tellsTheFactoryOfItsSchematic()
+    {
+        LivingStage stage(
+            oldCastle(withoutFlux(CastleBuilder().controlPlanes(1).workers(1)), u"v1.13.9"_s));
+        const QStringList extensions = stage.universe.guests.machine(400)->image().extensions;
+        QVERIFY(!extensions.isEmpty());
+        stage.universe.factory = {}; // another one, or the castle's extensions have changed
+        stage.castle.versions.talos = u"v1.14.0"_s;
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(stage.universe.guests.machine(400)->image().extensions, extensions);
     }
 
     void rebootsBeforeASecondInstall()

@@ -5,6 +5,7 @@
 #include "model/plan/upgraderoute.h"
 #include "model/versions/offers.h"
 #include "tests/model/plan/worldbuilder.h"
+#include "tests/support/castlebuilder.h"
 #include "tests/support/says.h"
 
 #include <QTest>
@@ -141,6 +142,20 @@ private Q_SLOTS:
             offers.append(offer.key + u' ' + offer.offered);
         }
         QCOMPARE(offers.join(u", "), u"talos v1.12.11, kubernetes v1.35.4, longhorn 1.10.2"_s);
+    }
+
+    void offersThePatchReleasesThatAFactoryLists()
+    {
+        Castle castle = CastleBuilder().castle();
+        castle.versions.talos = u"v1.13.2"_s;
+        castle.versions.kubernetes = u"v1.31.0"_s; // which v1.14 does not run
+        const QStringList published
+            = u"v1.13.12 v1.13.13-beta.0 v1.13.8 v1.14.3 v1.15.1 v1.16.0-alpha.1 v1.13.99;x"_s
+                  .split(u' ');
+        QCOMPARE(versionOffers(castle).first().offered, u"v1.13.9"_s);
+        QCOMPARE(versionOffers(castle, published).first().offered, u"v1.13.12"_s);
+        QCOMPARE(newerThanCatalogue(published), u"v1.15.1"_s);
+        QCOMPARE(newerThanCatalogue({u"v1.14.3"_s}), QString());
     }
 };
 

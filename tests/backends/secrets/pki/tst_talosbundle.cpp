@@ -36,12 +36,6 @@ QString subject(const QByteArray &pem)
     return text;
 }
 
-bool isSignedBy(const QByteArray &pem, const QByteArray &issuer)
-{
-    const CertificatePtr authority = parse(issuer);
-    return X509_verify(parse(pem).get(), X509_get0_pubkey(authority.get())) == 1;
-}
-
 Result<QByteArray> readAll(const QString &path)
 {
     QFile file(path);

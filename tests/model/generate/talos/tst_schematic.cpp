@@ -161,7 +161,7 @@ void TestSchematic::namesFiles()
     }
     QCOMPARE(imageFileName(schematic, u"v1.13.9"_s),
         u"talos-v1.13.9-88d1f7a5c4f1-nocloud-amd64.qcow2"_s);
-    QCOMPARE(installerImage(CastleBuilder().castle(), usualKind().platform),
+    QCOMPARE(installerImage(CastleBuilder().castle(), usualKind().platform, u"v1.13.9"_s),
         u"factory.talos.dev/nocloud-installer/%1:v1.13.9"_s.arg(id));
     static const QRegularExpression accepted(u"^[A-Za-z0-9._+=-]+$"_s);
     QVERIFY(accepted.match(imageFileName(schematic, u"v1.14.0 rc/1"_s)).hasMatch());

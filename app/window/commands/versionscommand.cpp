@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/window/commands/versionscommand.h"
+
+#include "app/widgets/messagearea.h"
+#include "app/window/actionregistry.h"
+#include "app/workspace.h"
+#include "backends/engine/upkeep/publishedversions.h"
+
+#include <QAction>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kVersionsMessage = u"versionsMessage"_s;
+
+Async<QStringList> askForOffers(SitePointer site, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(published, renewPublishedVersions(site, stop));
+    co_return offerLines(*site, published);
+}
+
+} // namespace
+
+VersionsCommand::VersionsCommand(
+    Workspace *workspace, ActionRegistry *actions, MessageArea *messages, QObject *parent)
+    : QObject(parent)
+    , m_workspace(workspace)
+    , m_messages(messages)
+    , m_job(&workspace->run)
+{
+    QAction *action = actions->add(u"castle.versions"_s, tr("Check for ne&wer versions"));
+    describe(action,
+        tr("Asks the Image Factory for new releases of Talos, and tells what the castle can be "
+           "upgraded to"));
+    connect(action, &QAction::triggered, this, &VersionsCommand::begin);
+    connect(&workspace->run, &RunController::castleChanged, this, [this] {
+        m_job.abandon();
+        m_messages->dismiss(kVersionsMessage);
+    });
+}
+
+void VersionsCommand::begin()
+{
+    const auto site = m_workspace->run.livingSite();
+    if (!site) {
+        end(std::unexpected(site.error()));
+        return;
+    }
+    m_job.abandon();
+    m_messages->post(
+        {kVersionsMessage, Message::Kind::Information, tr("Asking the Image Factory…"), {}});
+    m_job.startAt<QStringList>(
+        *site, askForOffers, [this](const Result<QStringList> &lines) { end(lines); });
+}
+
+void VersionsCommand::end(const Result<QStringList> &lines)
+{
+    m_messages->post({kVersionsMessage,
+        lines ? Message::Kind::Success : Message::Kind::Error,
+        lines ? lines->join(u' ') : lines.error().toString(),
+        {}});
+    Q_EMIT m_workspace->run.offersChanged();
+}
+
+} // namespace castello
