@@ -112,7 +112,12 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
             m_panels->makeAll(); // before there is a run whose beginning they would miss
         }
     });
-    connect(m_panels, &LazyPanels::done, this, [this] {
+    connect(&workspace->monitor, &CastleMonitor::changed, this, [this, workspace] {
+        if (workspace->monitor.phase() == CastleMonitor::Phase::Looking) {
+            m_panels->makeAll(); // and before its first news
+        }
+    });
+    connect(m_panels, &LazyPanels::settled, this, [this] {
         if (m_placed == Placement::Ours) {
             shareSpace(); // the palette has its height only now
         }
@@ -241,7 +246,10 @@ QDockWidget *Workbench::addPanel(const QString &id, const QString &title, LazyPa
     auto *dock = new QDockWidget(title, this);
     dock->setObjectName(id);
     dock->installEventFilter(this);
-    m_panels->add(dock, std::move(maker));
+    const bool isAtSide = id == u"palette" || id == u"outline" || id == u"inspector";
+    m_panels->add(dock,
+        std::move(maker),
+        isAtSide ? LazyPanels::When::AfterPicture : LazyPanels::When::InSight);
     QAction *toggle = m_actions->add(u"view."_s + id, dock->toggleViewAction());
     describe(toggle, tr("Shows or hides the panel %1").arg(title));
     return dock;
@@ -339,7 +347,7 @@ void Workbench::shareSpace()
     if (!m_wasOpened) {
         resizeDocks({dock(u"problems"_s)}, {1}, Qt::Vertical);
     }
-    if (!isComplete()) {
+    if (!m_panels->isSettled()) {
         return;
     }
     // The palette as high as its tiles; the outline has the rest, and never less than a quarter.

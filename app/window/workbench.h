@@ -41,7 +41,7 @@ public:
     [[nodiscard]] QByteArray saveLayout() const;
     /// An arrangement of before; one that is not ours changes nothing.
     void restoreLayout(const QByteArray &layout);
-    /// Panels come after the first picture of the canvas, or when one is asked for.
+    /// Whether every panel has been made: see LazyPanels.
     [[nodiscard]] bool isComplete() const { return m_panels->isDone(); }
 
 protected:

@@ -95,9 +95,10 @@ int main(int argc, char **argv)
         whenDrawn,
         Qt::ConnectionType(Qt::DirectConnection | Qt::SingleShotConnection));
     if (const auto *panels = window->findChild<castello::LazyPanels *>()) {
-        QObject::connect(panels, &castello::LazyPanels::done, &application, [&result, sinceStart] {
-            result.insert(u"completeMs"_s, sinceStart());
-        });
+        QObject::connect(
+            panels, &castello::LazyPanels::settled, &application, [&result, sinceStart] {
+                result.insert(u"completeMs"_s, sinceStart());
+            });
     }
     window->show();
     return QApplication::exec();

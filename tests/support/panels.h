@@ -8,11 +8,13 @@
 
 namespace castello::test {
 
-/// Panels come after the first picture of the canvas.
+/// Panels come after the first picture of the canvas; those that are folded away are made too.
 [[nodiscard]] inline bool waitForPanels(const QWidget *window)
 {
-    const auto *workbench = window->findChild<Workbench *>();
-    return QTest::qWaitFor([workbench] { return workbench->isComplete(); });
+    auto *panels = window->findChild<LazyPanels *>();
+    const bool isSettled = QTest::qWaitFor([panels] { return panels->isSettled(); });
+    panels->makeAll();
+    return isSettled;
 }
 
 } // namespace castello::test

@@ -32,6 +32,7 @@ private Q_SLOTS:
     void panelsKeepTheirSizes();
     void aLayoutOfTheReleaseGetsTheNewPanels();
     void panelsComeAfterTheDrawing();
+    void aFoldedPanelComesWhenItIsSeen();
     void aPanelThatIsWantedComesAtOnce();
     void panelsMayBeWantedBeforeTheFirstPicture();
     void aRunMissesNoPanel();
@@ -153,6 +154,24 @@ void TestWorkbench::panelsComeAfterTheDrawing()
     m_stage->window->show();
     QVERIFY(test::waitForPanels(m_stage->window.get()));
     QCOMPARE(seen, (QList<std::pair<bool, bool>> {{true, false}}));
+}
+
+void TestWorkbench::aFoldedPanelComesWhenItIsSeen()
+{
+    MainWindow *window = m_stage->window.get();
+    window->openSample();
+    const auto isMade = [window](const QString &id) {
+        const QWidget *panel = window->findChild<QDockWidget *>(id)->widget();
+        return panel != nullptr && panel->metaObject() != &QWidget::staticMetaObject;
+    };
+    QTRY_VERIFY(isMade(u"inspector"_s));
+    QCoreApplication::processEvents();
+    QVERIFY(!isMade(u"preview"_s) && !isMade(u"problems"_s));
+    window->actionRegistry()->action(u"view.fold"_s)->trigger();
+    QTRY_VERIFY(isMade(u"preview"_s) && isMade(u"problems"_s));
+    QVERIFY(!isMade(u"text"_s));
+    window->findChild<QDockWidget *>(u"text"_s)->raise();
+    QTRY_VERIFY(isMade(u"text"_s));
 }
 
 void TestWorkbench::aPanelThatIsWantedComesAtOnce()

@@ -4,6 +4,7 @@
 #include "app/window/commands/canvascommands.h"
 #include "app/window/workbench.h"
 #include "model/providers/proxmox/proxmoxkind.h"
+#include "tests/support/panels.h"
 #include "tests/support/sample.h"
 #include "tests/support/unplugging.h"
 
@@ -75,7 +76,7 @@ void TestDrawing::init()
     m_bench->show();
     m_bench->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_bench.get()));
-    QTRY_VERIFY(m_bench->isComplete());
+    QVERIFY(test::waitForPanels(m_bench.get()));
 }
 
 void TestDrawing::cleanup()
