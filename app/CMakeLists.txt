@@ -7,6 +7,7 @@ target_sources(castello_app PRIVATE
     cli/application.cpp
     cli/arguments.cpp
     cli/commandhelp.cpp
+    cli/commands/backups.cpp
     cli/commands/deploy.cpp
     cli/commands/edit.cpp
     cli/commands/etcd.cpp

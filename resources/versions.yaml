@@ -92,3 +92,4 @@ metricsServer: {title: metrics-server, usual: 3.13.1, assumed: 3.13.1, releases:
 monitoring: {title: kube-prometheus-stack, usual: 88.5.3, assumed: 88.5.3, releases: {88.5.3: []}}
 # The one that Traefik's chart names.
 gatewayApi: {title: Gateway API, usual: v1.5.1, assumed: v1.5.1, releases: {v1.5.1: []}}
+snapshotController: {title: snapshot-controller, usual: 5.2.0, assumed: 5.2.0, releases: {5.2.0: []}}

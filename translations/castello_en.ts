@@ -674,6 +674,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>the lab: machines and Git are simulated, and nothing leaves this computer</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Destroy &amp;without a last backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These machines and their disks are permanently deleted; of the volumes only backups stay.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Crypto</name>
@@ -1176,6 +1188,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Failure drills</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lose etcd and recover</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1891,6 +1907,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Add a small cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add backups</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2887,10 +2907,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Only you can read it. Try it: kubectl --kubeconfig %1 get nodes</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3528,6 +3544,46 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>S&amp;top</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mar&amp;k out of service…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Has a dead machine let go of its pods and volumes, once it is surely off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restore a &amp;backup…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes the volume back to one of its backups</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a volume in Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no backup. Backups, from the palette, makes them by schedule.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Backup of %1:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Looking for backups…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has &amp;no power: go on</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4548,6 +4604,18 @@ Click to add it, or drag it onto the canvas.</source>
         <source>two machines of one name</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a backup target that is only an example</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a backup target, endpoint, schedule or entry of the key store of the wrong form</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>backups without Longhorn or Flux</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -5505,6 +5573,26 @@ After: %2</source>
     </message>
     <message>
         <source>Sync the bootstrap manifests of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back up the volumes of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reserve the volumes of %1 for their claims</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait for Longhorn to read the backup target of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Update the list of volumes of %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10870,10 +10958,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>where to write: a folder, or the file of a plan or report</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>show, then write a redacted archive for a bug report</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12746,10 +12830,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”. Then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Talos %1 to be installed</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12775,10 +12855,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 cannot pull %2, and was not changed. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12815,6 +12891,579 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>kube-apiserver on %1 to stay ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd lost on every control plane, and recovered from a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recovery: as “castello recover” does it, %1 after the loss. A real one loses what happened since the last snapshot.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup target</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pods elsewhere cannot have its volumes until it is back, or marked out of service.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>backed up %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the backup target.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>See that it runs and lets the machines in; after a change of its keys, deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No volume is backed up, and a destroy is refused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run “castello upkeep”, which says what fails; cron can do so while no window is open.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the last one is of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <comment>snapshot</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An etcd snapshot is due every %1, and none was taken.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A recovery would lose everything since the last one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client certificate in this file was not renewed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Once it has expired, the cluster refuses whoever uses the file; Castello does not need it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, is backed up first; no backup so far</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, is backed up first; last backup %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, is restored from its newest backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, is restored from its backup of %2, or a newer one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, backed up %2; what was written since is lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, has no backup and is lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) to back up first</source>
+        <translation>
+            <numerusform>%n volume to back up first</numerusform>
+            <numerusform>%n volumes to back up first</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) to restore</source>
+        <translation>
+            <numerusform>%n volume to restore</numerusform>
+            <numerusform>%n volumes to restore</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) left at an earlier backup</source>
+        <translation>
+            <numerusform>%n volume left at an earlier backup</numerusform>
+            <numerusform>%n volumes left at an earlier backup</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) lost</source>
+        <translation>
+            <numerusform>%n volume lost</numerusform>
+            <numerusform>%n volumes lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) without a backup: a destroy loses the data. Add components.backups</source>
+        <translation>
+            <numerusform>%n volume without a backup: a destroy loses the data. Add components.backups</numerusform>
+            <numerusform>%n volumes without a backup: a destroy loses the data. Add components.backups</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 lists backups, which are not restored without components.backups</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster could not be asked for its volumes; those that it has are left as they are</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster does not answer, so that no last backup can be made</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backups are made by Longhorn, which Flux installs; add both, or take the backups out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is no backup target; write nfs://SERVER:/FOLDER, or s3://BUCKET@REGION/FOLDER/ with its last slash</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This target is an example, which is fine in the lab; write your own before a real deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only an S3 target has an endpoint; write it like https://s3.lan:3900, or take it out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This must name an entry of the key store that begins with “backups”; “castello secret set backups” keeps KEY-ID:SECRET there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is no schedule; write minute, hour, day, month and weekday as numbers, like “0 3 * * *”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a new volume, and its backup was not restored. “castello restore FILE %1 %2” brings that back; to keep the new one, take the claim out of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1: %2. Correct it, or take the file from Git; without it volumes begin empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is missing or wrong</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 or its volume is listed twice</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may still write to its volumes: %2. Drain it, or stop its VM first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos answers there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes has heard from %1 within the last minute; wait, and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 says that its VM runs, or is locked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its host %1 says that the VM is stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The HA manager has fenced its host %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing proves that it is off: a host that is only cut off does not answer either. If it still runs, two machines write to the same volumes and destroy them. Go on only if you have seen that %1 has no power.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mark %1 out of service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cordon %1, and taint it node.kubernetes.io/out-of-service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its pods end at once and start elsewhere, with their volumes. When it is back, deploy or uncordon it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take %1 back to %2</source>
+        <comment>claim, time</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restore %1 into a new volume, while its pods run on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the claim anew for that volume, and restart its pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The application no longer sees what was written since. That stays in the volume %1, until you delete it or destroy the castle.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>nothing proves that %1 is off, and nothing was done. If you have seen that it has no power, say so with --host-is-off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”; if the menu has none, destroy its VM, which a deploy with the old versions makes anew. Then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot pull %2, and stays on its release. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster does not answer; a deploy starts its machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these pods have no controller that could be held back, and ran on; their backups are as after a power cut: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) backed up, and listed in %1</source>
+        <translation>
+            <numerusform>%n volume backed up, and listed in %1</numerusform>
+            <numerusform>%n volumes backed up, and listed in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>machines may still be cordoned, and applications stopped; a deploy lets them run again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no last backup, so nothing was destroyed; “--without-data” destroys without one. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) reserved</source>
+        <translation>
+            <numerusform>%n volume reserved</numerusform>
+            <numerusform>%n volumes reserved</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>is available</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is there already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its claim was deleted meanwhile; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is as it was on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) listed</source>
+        <translation>
+            <numerusform>%n volume listed</numerusform>
+            <numerusform>%n volumes listed</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 cannot be read, or is no YAML in line %2; correct it, or delete it and export it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 %2 is available (versions.%3 is %4).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing newer is known.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos %1 is out, and needs a newer Castello.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab&apos;s Image Factory makes its versions up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lists the volumes that there are now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate in %1 was renewed for a year.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>backups need KEY-ID:SECRET of their bucket, and %1 has no “%2”; %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” holds no keys of a bucket; keep KEY-ID:SECRET there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn does not run with a backup target; deploy the castle first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the backup target %1; see that it runs, that it lets the machines in, and that the castle is deployed with it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to read its backup target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the PersistentVolume %1 is another volume than that of %2; give the entry another persistentVolume in %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be bound to the restored volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not bound to the restored volume: a pod that has it does not end. See to that, and restore again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these pods do not end: %1. If their machine is dead, mark it with “castello out-of-service”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s) with volumes to end</source>
+        <translation>
+            <numerusform>%n pod with volumes to end</numerusform>
+            <numerusform>%n pods with volumes to end</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Longhorn takes no snapshot of it; “castello health” may say why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the snapshot of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its backup failed; see that the target runs and has room</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its backup has stood at %1% for half an hour; see what holds the target up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the backup of %1: %2%</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is faulted, and cannot be read; bring its machines back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is new; try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has started meanwhile, and may have written; try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the target has only backups of it that are older than %1. Is it the target that the castle had? To take the newest that is there, delete “time” from its entry in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the target has no backup of it, %1 or newer. Is it the target that the castle had? To do without the data, destroy the castle, take its entry out of %2, and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to find the backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the restore failed; the backup is unharmed. See that the target runs and that the machines have room, and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the data of %1: %2%</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no claim has a volume; deploy the application first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is no claim with a volume; there are: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a restore of %1 is not finished; a deploy goes on with it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 names its volume itself; restore the backup on Longhorn&apos;s page, and write the new volumeName</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster has no namespace kube-system yet; try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; check its permissions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lists the volumes of another castle; give each castle a folder of its own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies of the volumes on a NAS or in a bucket: the castle rises with its data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make no last backup of the volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>you have seen that its host, which does not answer, has no power</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>where to write: a folder or a file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>have a dead machine let go of its pods and volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>list the backups of each volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take one volume back to a backup, named by its name or day; else to the newest</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>do what is due, for cron: an etcd snapshot by schedule, the list of volumes, renewing exported configs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ask the Image Factory for new releases of Talos, and show what the castle can be upgraded to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No claim has a volume of Longhorn.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is there already; name another file, or delete it first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saved to %1, for you alone to read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing is due.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everything on these machines but the volumes will be lost. Type the castle&apos;s name to go ahead:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>  volume %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restore</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>back up</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>volume %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lose &amp;etcd and recover</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A drill in the lab: every control plane loses its etcd, which is then recovered from a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is drained, and Longhorn can neither back up nor restore while it is; “castello uncordon FILE %1” ends that</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volume %1 was made without its data, perhaps from Git. Take it out of Git, delete it, and deploy again. Meanwhile its label %2 keeps the schedule from pushing out the good backups</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, is backed up first; it has no claim, and is not restored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no volume is listed in %1, so every claim begins empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the backup target; unless that changes, the last backup fails</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is an address of the castle itself, whose backups would be destroyed with it; name a server outside</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is destroyed; “castello plan” shows the backups that the next deploy restores</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no such backup; “castello backups FILE” lists those that it has, to be named by their name or day (YYYY-MM-DD)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <comment>what a step waits for</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -13022,6 +13671,21 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Run these as root in a shell of a host, then check again. They may be run twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::VersionsCommand</name>
+    <message>
+        <source>Check for ne&amp;wer versions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asks the Image Factory for new releases of Talos, and tells what the castle can be upgraded to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asking the Image Factory…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

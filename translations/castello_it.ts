@@ -676,6 +676,18 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>the lab: machines and Git are simulated, and nothing leaves this computer</source>
         <translation>il lab: macchine e Git sono simulati, e nulla lascia questo computer</translation>
     </message>
+    <message>
+        <source>Volumes</source>
+        <translation>Volumi</translation>
+    </message>
+    <message>
+        <source>Destroy &amp;without a last backup</source>
+        <translation>Distruggi sen&amp;za un ultimo backup</translation>
+    </message>
+    <message>
+        <source>These machines and their disks are permanently deleted; of the volumes only backups stay.</source>
+        <translation>Queste macchine e i loro dischi vengono eliminati per sempre; dei volumi restano solo i backup.</translation>
+    </message>
 </context>
 <context>
     <name>castello::Crypto</name>
@@ -1179,6 +1191,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Failure drills</source>
         <translation>Esercitazioni</translation>
+    </message>
+    <message>
+        <source>Lose etcd and recover</source>
+        <translation>Perdi etcd e recupera</translation>
     </message>
 </context>
 <context>
@@ -1896,6 +1912,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Add a small cluster</source>
         <translation>Aggiungi un piccolo cluster</translation>
+    </message>
+    <message>
+        <source>Add backups</source>
+        <translation>Aggiungi i backup</translation>
     </message>
 </context>
 <context>
@@ -2891,10 +2911,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Salva il kubeconfig</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>%1 non si può scrivere: %2</translation>
-    </message>
-    <message>
         <source>Only you can read it. Try it: kubectl --kubeconfig %1 get nodes</source>
         <translation>Solo tu puoi leggerlo. Per provarlo: kubectl --kubeconfig %1 get nodes</translation>
     </message>
@@ -3533,6 +3549,46 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>S&amp;top</source>
         <translation>In&amp;terrompi</translation>
+    </message>
+    <message>
+        <source>Mar&amp;k out of service…</source>
+        <translation>Segna fuori ser&amp;vizio…</translation>
+    </message>
+    <message>
+        <source>Has a dead machine let go of its pods and volumes, once it is surely off</source>
+        <translation>Libera i pod e i volumi di una macchina morta, quando è sicuramente spenta</translation>
+    </message>
+    <message>
+        <source>Restore a &amp;backup…</source>
+        <translation>Ripristina un bac&amp;kup…</translation>
+    </message>
+    <message>
+        <source>Takes the volume back to one of its backups</source>
+        <translation>Riporta il volume a uno dei suoi backup</translation>
+    </message>
+    <message>
+        <source>Select a volume in Health</source>
+        <translation>Seleziona un volume in Salute</translation>
+    </message>
+    <message>
+        <source>%1 has no backup. Backups, from the palette, makes them by schedule.</source>
+        <translation>%1 non ha backup. Il componente Backup, nella tavolozza, li esegue periodicamente.</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>Ripristina un backup</translation>
+    </message>
+    <message>
+        <source>&amp;Backup of %1:</source>
+        <translation>&amp;Backup di %1:</translation>
+    </message>
+    <message>
+        <source>Looking for backups…</source>
+        <translation>Ricerca dei backup…</translation>
+    </message>
+    <message>
+        <source>%1 has &amp;no power: go on</source>
+        <translation>%1 è &amp;senza corrente: prosegui</translation>
     </message>
 </context>
 <context>
@@ -4554,6 +4610,18 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>two machines of one name</source>
         <translation>due macchine con lo stesso nome</translation>
     </message>
+    <message>
+        <source>a backup target that is only an example</source>
+        <translation>una destinazione dei backup che è solo un esempio</translation>
+    </message>
+    <message>
+        <source>a backup target, endpoint, schedule or entry of the key store of the wrong form</source>
+        <translation>una destinazione dei backup, un endpoint, una pianificazione o una voce dell’archivio delle chiavi in forma errata</translation>
+    </message>
+    <message>
+        <source>backups without Longhorn or Flux</source>
+        <translation>backup senza Longhorn o Flux</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -5513,6 +5581,26 @@ Dopo: %2</translation>
     <message>
         <source>Sync the bootstrap manifests of %1</source>
         <translation>Sincronizzare i manifest di bootstrap di %1</translation>
+    </message>
+    <message>
+        <source>Back up the volumes of %1</source>
+        <translation>Fare il backup dei volumi di %1</translation>
+    </message>
+    <message>
+        <source>Reserve the volumes of %1 for their claims</source>
+        <translation>Riservare i volumi di %1 ai loro claim</translation>
+    </message>
+    <message>
+        <source>Wait for Longhorn to read the backup target of %1</source>
+        <translation>Attendere che Longhorn legga la destinazione dei backup di %1</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>Ripristinare %1</translation>
+    </message>
+    <message>
+        <source>Update the list of volumes of %1</source>
+        <translation>Aggiornare l’elenco dei volumi di %1</translation>
     </message>
 </context>
 <context>
@@ -10903,10 +10991,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>la chiave SSH ha una passphrase; indicane una senza, o crea un&apos;identità age con “castello identity new”</translation>
     </message>
     <message>
-        <source>where to write: a folder, or the file of a plan or report</source>
-        <translation>dove scrivere: una cartella, o il file di un piano o di un rapporto</translation>
-    </message>
-    <message>
         <source>show, then write a redacted archive for a bug report</source>
         <translation>mostra, poi scrive un archivio senza segreti per segnalare un bug</translation>
     </message>
@@ -12779,10 +12863,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>in attesa che la macchina torni dal riavvio</translation>
     </message>
     <message>
-        <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”. Then deploy again</source>
-        <translation>l&apos;aggiornamento è rimasto invano %1, e non la tocca più. Apri la sua console: se continua a riavviarsi, scegli il Talos precedente nel menu di avvio e confermalo con “talosctl rollback”. Poi ripeti il deploy</translation>
-    </message>
-    <message>
         <source>Talos %1 to be installed</source>
         <translation>in attesa che Talos %1 sia installato</translation>
     </message>
@@ -12811,10 +12891,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>l&apos;aggiornamento prosegue solo in un cluster sano, e è rimasto invano %1; consulta “castello health FILE”, poi ripeti il deploy</translation>
     </message>
     <message>
-        <source>%1 cannot pull %2, and was not changed. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
-        <translation>%1 non riesce a scaricare %2, e non è stata modificata. Verifica che questa release esista, che la macchina raggiunga il registry e che il disco abbia spazio; poi ripeti il deploy</translation>
-    </message>
-    <message>
         <source>example: fine in the lab</source>
         <translation>esempio: va bene nel lab</translation>
     </message>
@@ -12833,6 +12909,579 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>kube-apiserver on %1 to stay ready</source>
         <translation>in attesa che kube-apiserver su %1 resti pronto</translation>
+    </message>
+    <message>
+        <source>etcd lost on every control plane, and recovered from a snapshot</source>
+        <translation>etcd perso su ogni control plane, e recuperato da uno snapshot</translation>
+    </message>
+    <message>
+        <source>Recovery: as “castello recover” does it, %1 after the loss. A real one loses what happened since the last snapshot.</source>
+        <translation>Recupero: come lo fa “castello recover”, %1 dopo la perdita. Uno vero perde ciò che è accaduto dall’ultimo snapshot.</translation>
+    </message>
+    <message>
+        <source>Backup target</source>
+        <comment>health</comment>
+        <translation>Destinazione dei backup</translation>
+    </message>
+    <message>
+        <source>Pods elsewhere cannot have its volumes until it is back, or marked out of service.</source>
+        <translation>I pod altrove non possono avere i suoi volumi finché non torna o non è segnata fuori servizio.</translation>
+    </message>
+    <message>
+        <source>backed up %1</source>
+        <translation>backup del %1</translation>
+    </message>
+    <message>
+        <source>no backup</source>
+        <translation>nessun backup</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the backup target.</source>
+        <translation>Longhorn non riesce a usare la destinazione dei backup.</translation>
+    </message>
+    <message>
+        <source>See that it runs and lets the machines in; after a change of its keys, deploy.</source>
+        <translation>Controlla che sia attiva e accetti le macchine; se ne hai cambiato le chiavi, fai il deploy.</translation>
+    </message>
+    <message>
+        <source>No volume is backed up, and a destroy is refused.</source>
+        <translation>Non viene fatto il backup di alcun volume, e la distruzione è rifiutata.</translation>
+    </message>
+    <message>
+        <source>Run “castello upkeep”, which says what fails; cron can do so while no window is open.</source>
+        <translation>Esegui “castello upkeep”, che dice cosa non va; può farlo cron quando nessuna finestra è aperta.</translation>
+    </message>
+    <message>
+        <source>the last one is of %1</source>
+        <translation>l’ultimo è del %1</translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <comment>snapshot</comment>
+        <translation>ancora nessuno</translation>
+    </message>
+    <message>
+        <source>An etcd snapshot is due every %1, and none was taken.</source>
+        <translation>È previsto uno snapshot di etcd ogni %1, ma non è stato fatto.</translation>
+    </message>
+    <message>
+        <source>A recovery would lose everything since the last one.</source>
+        <translation>Un recupero perderebbe tutto ciò che è accaduto dopo l’ultimo.</translation>
+    </message>
+    <message>
+        <source>The client certificate in this file was not renewed.</source>
+        <translation>Il certificato client in questo file non è stato rinnovato.</translation>
+    </message>
+    <message>
+        <source>Once it has expired, the cluster refuses whoever uses the file; Castello does not need it.</source>
+        <translation>Dopo la scadenza il cluster rifiuta chi usa il file; a Castello non serve.</translation>
+    </message>
+    <message>
+        <source>%1, is backed up first; no backup so far</source>
+        <translation>%1, prima se ne fa il backup; finora nessun backup</translation>
+    </message>
+    <message>
+        <source>%1, is backed up first; last backup %2</source>
+        <translation>%1, prima se ne fa il backup; ultimo backup: %2</translation>
+    </message>
+    <message>
+        <source>%1, is restored from its newest backup</source>
+        <translation>%1, viene ripristinato dal backup più recente</translation>
+    </message>
+    <message>
+        <source>%1, is restored from its backup of %2, or a newer one</source>
+        <translation>%1, viene ripristinato dal backup del %2, o da uno più recente</translation>
+    </message>
+    <message>
+        <source>%1, backed up %2; what was written since is lost</source>
+        <translation>%1, backup del %2; ciò che è stato scritto dopo va perso</translation>
+    </message>
+    <message>
+        <source>%1, has no backup and is lost</source>
+        <translation>%1, non ha backup e va perso</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) to back up first</source>
+        <translation>
+            <numerusform>%n volume di cui fare prima il backup</numerusform>
+            <numerusform>%n volumi di cui fare prima il backup</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) to restore</source>
+        <translation>
+            <numerusform>%n volume da ripristinare</numerusform>
+            <numerusform>%n volumi da ripristinare</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) left at an earlier backup</source>
+        <translation>
+            <numerusform>%n volume fermo a un backup precedente</numerusform>
+            <numerusform>%n volumi fermi a un backup precedente</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) lost</source>
+        <translation>
+            <numerusform>%n volume perso</numerusform>
+            <numerusform>%n volumi persi</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) without a backup: a destroy loses the data. Add components.backups</source>
+        <translation>
+            <numerusform>%n volume senza backup: distruggendo il castello i dati vanno persi. Aggiungi components.backups</numerusform>
+            <numerusform>%n volumi senza backup: distruggendo il castello i dati vanno persi. Aggiungi components.backups</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 lists backups, which are not restored without components.backups</source>
+        <translation>%1 elenca dei backup, che senza components.backups non vengono ripristinati</translation>
+    </message>
+    <message>
+        <source>the cluster could not be asked for its volumes; those that it has are left as they are</source>
+        <translation>non è stato possibile chiedere al cluster i suoi volumi; quelli che ha restano come sono</translation>
+    </message>
+    <message>
+        <source>the cluster does not answer, so that no last backup can be made</source>
+        <translation>il cluster non risponde, quindi non si può fare un ultimo backup</translation>
+    </message>
+    <message>
+        <source>Backups are made by Longhorn, which Flux installs; add both, or take the backups out</source>
+        <translation>I backup li fa Longhorn, che è installato da Flux; aggiungili entrambi, o togli i backup</translation>
+    </message>
+    <message>
+        <source>This is no backup target; write nfs://SERVER:/FOLDER, or s3://BUCKET@REGION/FOLDER/ with its last slash</source>
+        <translation>Questa non è una destinazione dei backup; scrivi nfs://SERVER:/CARTELLA, oppure s3://BUCKET@REGIONE/CARTELLA/ con la barra finale</translation>
+    </message>
+    <message>
+        <source>This target is an example, which is fine in the lab; write your own before a real deploy</source>
+        <translation>Questa destinazione è un esempio, che nel lab va bene; scrivi la tua prima di un deploy vero</translation>
+    </message>
+    <message>
+        <source>Only an S3 target has an endpoint; write it like https://s3.lan:3900, or take it out</source>
+        <translation>Solo una destinazione S3 ha un endpoint; scrivilo come https://s3.lan:3900, o toglilo</translation>
+    </message>
+    <message>
+        <source>This must name an entry of the key store that begins with “backups”; “castello secret set backups” keeps KEY-ID:SECRET there</source>
+        <translation>Qui serve il nome di una voce dell’archivio delle chiavi che cominci con “backups”; “castello secret set backups” vi conserva KEY-ID:SECRET</translation>
+    </message>
+    <message>
+        <source>This is no schedule; write minute, hour, day, month and weekday as numbers, like “0 3 * * *”</source>
+        <translation>Questa non è una pianificazione; scrivi minuto, ora, giorno, mese e giorno della settimana in cifre, come “0 3 * * *”</translation>
+    </message>
+    <message>
+        <source>%1 has a new volume, and its backup was not restored. “castello restore FILE %1 %2” brings that back; to keep the new one, take the claim out of %3</source>
+        <translation>%1 ha un volume nuovo, e il suo backup non è stato ripristinato. “castello restore FILE %1 %2” lo riporta; per tenere quello nuovo, togli il claim da %3</translation>
+    </message>
+    <message>
+        <source>line %1: %2. Correct it, or take the file from Git; without it volumes begin empty</source>
+        <translation>riga %1: %2. Correggila, o riprendi il file da Git; senza di esso i volumi partono vuoti</translation>
+    </message>
+    <message>
+        <source>“%1” is missing or wrong</source>
+        <translation>“%1” manca o è errato</translation>
+    </message>
+    <message>
+        <source>%1 or its volume is listed twice</source>
+        <translation>%1 o il suo volume è elencato due volte</translation>
+    </message>
+    <message>
+        <source>%1 may still write to its volumes: %2. Drain it, or stop its VM first</source>
+        <translation>%1 potrebbe ancora scrivere sui suoi volumi: %2. Fai il drain, o ferma prima la sua VM</translation>
+    </message>
+    <message>
+        <source>Talos answers there</source>
+        <translation>lì Talos risponde</translation>
+    </message>
+    <message>
+        <source>Kubernetes has heard from %1 within the last minute; wait, and try again</source>
+        <translation>Kubernetes ha avuto notizie da %1 nell’ultimo minuto; attendi e riprova</translation>
+    </message>
+    <message>
+        <source>%1 says that its VM runs, or is locked</source>
+        <translation>%1 dice che la sua VM è in esecuzione, o bloccata</translation>
+    </message>
+    <message>
+        <source>Its host %1 says that the VM is stopped.</source>
+        <translation>Il suo host %1 dice che la VM è ferma.</translation>
+    </message>
+    <message>
+        <source>The HA manager has fenced its host %1.</source>
+        <translation>Il gestore HA ha fatto il fencing del suo host %1.</translation>
+    </message>
+    <message>
+        <source>Nothing proves that it is off: a host that is only cut off does not answer either. If it still runs, two machines write to the same volumes and destroy them. Go on only if you have seen that %1 has no power.</source>
+        <translation>Nulla prova che sia spenta: anche un host solo isolato non risponde. Se è ancora in esecuzione, due macchine scrivono sugli stessi volumi e li distruggono. Prosegui solo se hai visto che %1 è senza corrente.</translation>
+    </message>
+    <message>
+        <source>Mark %1 out of service</source>
+        <translation>Segna %1 fuori servizio</translation>
+    </message>
+    <message>
+        <source>Cordon %1, and taint it node.kubernetes.io/out-of-service</source>
+        <translation>Metti in cordon %1, e applica il taint node.kubernetes.io/out-of-service</translation>
+    </message>
+    <message>
+        <source>Its pods end at once and start elsewhere, with their volumes. When it is back, deploy or uncordon it.</source>
+        <translation>I suoi pod terminano subito e ripartono altrove, con i loro volumi. Quando torna, fai il deploy o togli il cordon.</translation>
+    </message>
+    <message>
+        <source>Take %1 back to %2</source>
+        <comment>claim, time</comment>
+        <translation>Riporta %1 al %2</translation>
+    </message>
+    <message>
+        <source>Restore %1 into a new volume, while its pods run on</source>
+        <translation>Ripristina %1 in un nuovo volume, mentre i suoi pod restano in esecuzione</translation>
+    </message>
+    <message>
+        <source>Make the claim anew for that volume, and restart its pods</source>
+        <translation>Ricrea il claim per quel volume, e riavvia i suoi pod</translation>
+    </message>
+    <message>
+        <source>The application no longer sees what was written since. That stays in the volume %1, until you delete it or destroy the castle.</source>
+        <translation>L’applicazione non vede più ciò che è stato scritto dopo. Quei dati restano nel volume %1, finché non lo elimini o distruggi il castello.</translation>
+    </message>
+    <message>
+        <source>nothing proves that %1 is off, and nothing was done. If you have seen that it has no power, say so with --host-is-off</source>
+        <translation>nulla prova che %1 sia spento, e non è stato fatto niente. Se hai visto che è senza corrente, dillo con --host-is-off</translation>
+    </message>
+    <message>
+        <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”; if the menu has none, destroy its VM, which a deploy with the old versions makes anew. Then deploy again</source>
+        <translation>l’aggiornamento ha atteso invano %1, e non la tocca più. Apri la sua console: se si riavvia di continuo, scegli il Talos precedente nel menu di avvio e mantienilo con “talosctl rollback”; se nel menu non c’è, distruggi la sua VM, che un deploy con le vecchie versioni ricrea. Poi rifai il deploy</translation>
+    </message>
+    <message>
+        <source>%1 cannot pull %2, and stays on its release. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
+        <translation>%1 non riesce a scaricare %2, e resta alla sua release. Controlla che questa release esista, che la macchina raggiunga il registry e che sul disco ci sia spazio; poi rifai il deploy</translation>
+    </message>
+    <message>
+        <source>the cluster does not answer; a deploy starts its machines</source>
+        <translation>il cluster non risponde; un deploy ne avvia le macchine</translation>
+    </message>
+    <message>
+        <source>these pods have no controller that could be held back, and ran on; their backups are as after a power cut: %1</source>
+        <translation>questi pod non hanno un controller che si possa trattenere, e sono rimasti in esecuzione; i loro backup sono come dopo un blackout: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) backed up, and listed in %1</source>
+        <translation>
+            <numerusform>fatto il backup di %n volume, elencato in %1</numerusform>
+            <numerusform>fatto il backup di %n volumi, elencati in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>machines may still be cordoned, and applications stopped; a deploy lets them run again</source>
+        <translation>le macchine potrebbero essere ancora in cordon, e le applicazioni ferme; un deploy le fa ripartire</translation>
+    </message>
+    <message>
+        <source>no last backup, so nothing was destroyed; “--without-data” destroys without one. %1</source>
+        <translation>nessun ultimo backup, quindi non è stato distrutto nulla; “--without-data” distrugge senza farlo. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) reserved</source>
+        <translation>
+            <numerusform>%n volume riservato</numerusform>
+            <numerusform>%n volumi riservati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>is available</source>
+        <translation>è disponibile</translation>
+    </message>
+    <message>
+        <source>is there already</source>
+        <translation>c’è già</translation>
+    </message>
+    <message>
+        <source>its claim was deleted meanwhile; deploy again</source>
+        <translation>nel frattempo il suo claim è stato eliminato; rifai il deploy</translation>
+    </message>
+    <message>
+        <source>is as it was on %1</source>
+        <translation>è com’era il %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) listed</source>
+        <translation>
+            <numerusform>%n volume elencato</numerusform>
+            <numerusform>%n volumi elencati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 cannot be read, or is no YAML in line %2; correct it, or delete it and export it again</source>
+        <translation>%1 non è leggibile, o alla riga %2 non è YAML; correggilo, oppure eliminalo ed esportalo di nuovo</translation>
+    </message>
+    <message>
+        <source>%1 %2 is available (versions.%3 is %4).</source>
+        <translation>È disponibile %1 %2 (versions.%3 è %4).</translation>
+    </message>
+    <message>
+        <source>Nothing newer is known.</source>
+        <translation>Non si conosce nulla di più recente.</translation>
+    </message>
+    <message>
+        <source>Talos %1 is out, and needs a newer Castello.</source>
+        <translation>È uscito Talos %1, che richiede un Castello più recente.</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s Image Factory makes its versions up.</source>
+        <translation>L’Image Factory del lab inventa le sue versioni.</translation>
+    </message>
+    <message>
+        <source>%1 lists the volumes that there are now.</source>
+        <translation>%1 elenca i volumi che ci sono ora.</translation>
+    </message>
+    <message>
+        <source>The certificate in %1 was renewed for a year.</source>
+        <translation>Il certificato in %1 è stato rinnovato per un anno.</translation>
+    </message>
+    <message>
+        <source>backups need KEY-ID:SECRET of their bucket, and %1 has no “%2”; %3</source>
+        <translation>i backup richiedono KEY-ID:SECRET del loro bucket, e %1 non ha “%2”; %3</translation>
+    </message>
+    <message>
+        <source>“%1” holds no keys of a bucket; keep KEY-ID:SECRET there</source>
+        <translation>“%1” non contiene le chiavi di un bucket; conservaci KEY-ID:SECRET</translation>
+    </message>
+    <message>
+        <source>Longhorn does not run with a backup target; deploy the castle first</source>
+        <translation>Longhorn non è in esecuzione con una destinazione dei backup; fai prima il deploy del castello</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the backup target %1; see that it runs, that it lets the machines in, and that the castle is deployed with it</source>
+        <translation>Longhorn non riesce a usare la destinazione dei backup %1; controlla che sia attiva, che accetti le macchine e che l’ultimo deploy del castello la contenga</translation>
+    </message>
+    <message>
+        <source>Longhorn to read its backup target</source>
+        <translation>in attesa che Longhorn legga la destinazione dei backup</translation>
+    </message>
+    <message>
+        <source>the PersistentVolume %1 is another volume than that of %2; give the entry another persistentVolume in %3</source>
+        <translation>il PersistentVolume %1 è un volume diverso da quello di %2; dai alla voce un altro persistentVolume in %3</translation>
+    </message>
+    <message>
+        <source>%1 to be bound to the restored volume</source>
+        <translation>in attesa che %1 sia legato al volume ripristinato</translation>
+    </message>
+    <message>
+        <source>%1 is not bound to the restored volume: a pod that has it does not end. See to that, and restore again</source>
+        <translation>%1 non è legato al volume ripristinato: un pod che lo usa non termina. Risolvi il problema e ripristina di nuovo</translation>
+    </message>
+    <message>
+        <source>these pods do not end: %1. If their machine is dead, mark it with “castello out-of-service”</source>
+        <translation>questi pod non terminano: %1. Se la loro macchina è morta, segnala con “castello out-of-service”</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s) with volumes to end</source>
+        <translation>
+            <numerusform>in attesa che termini %n pod con volumi</numerusform>
+            <numerusform>in attesa che terminino %n pod con volumi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Longhorn takes no snapshot of it; “castello health” may say why</source>
+        <translation>Longhorn non ne fa lo snapshot; “castello health” potrebbe dire perché</translation>
+    </message>
+    <message>
+        <source>the snapshot of %1</source>
+        <translation>in attesa dello snapshot di %1</translation>
+    </message>
+    <message>
+        <source>its backup failed; see that the target runs and has room</source>
+        <translation>il suo backup non è riuscito; controlla che la destinazione sia attiva e abbia spazio</translation>
+    </message>
+    <message>
+        <source>its backup has stood at %1% for half an hour; see what holds the target up</source>
+        <translation>il suo backup è fermo da mezz’ora a %1%; controlla cosa blocca la destinazione</translation>
+    </message>
+    <message>
+        <source>the backup of %1: %2%</source>
+        <translation>in attesa del backup di %1: %2%</translation>
+    </message>
+    <message>
+        <source>it is faulted, and cannot be read; bring its machines back</source>
+        <translation>è faulted, e non si può leggere; riporta in vita le sue macchine</translation>
+    </message>
+    <message>
+        <source>it is new; try again</source>
+        <translation>è nuovo; riprova</translation>
+    </message>
+    <message>
+        <source>%1 has started meanwhile, and may have written; try again</source>
+        <translation>%1 è partito nel frattempo, e potrebbe aver scritto; riprova</translation>
+    </message>
+    <message>
+        <source>the target has only backups of it that are older than %1. Is it the target that the castle had? To take the newest that is there, delete “time” from its entry in %2</source>
+        <translation>la destinazione ne ha solo backup più vecchi di %1. È quella che il castello aveva? Per prendere il più recente che c’è, elimina “time” dalla sua voce in %2</translation>
+    </message>
+    <message>
+        <source>the target has no backup of it, %1 or newer. Is it the target that the castle had? To do without the data, destroy the castle, take its entry out of %2, and deploy</source>
+        <translation>la destinazione non ne ha alcun backup, né %1 né uno più recente. È quella che il castello aveva? Per fare a meno dei dati, distruggi il castello, togli la sua voce da %2 e fai il deploy</translation>
+    </message>
+    <message>
+        <source>Longhorn to find the backup</source>
+        <translation>in attesa che Longhorn trovi il backup</translation>
+    </message>
+    <message>
+        <source>the restore failed; the backup is unharmed. See that the target runs and that the machines have room, and try again</source>
+        <translation>il ripristino non è riuscito; il backup è intatto. Controlla che la destinazione sia attiva e che le macchine abbiano spazio, e riprova</translation>
+    </message>
+    <message>
+        <source>the data of %1: %2%</source>
+        <translation>in attesa dei dati di %1: %2%</translation>
+    </message>
+    <message>
+        <source>no claim has a volume; deploy the application first</source>
+        <translation>nessun claim ha un volume; fai prima il deploy dell’applicazione</translation>
+    </message>
+    <message>
+        <source>%1 is no claim with a volume; there are: %2</source>
+        <translation>%1 non è un claim con un volume; ci sono: %2</translation>
+    </message>
+    <message>
+        <source>a restore of %1 is not finished; a deploy goes on with it</source>
+        <translation>un ripristino di %1 non è terminato; un deploy lo prosegue</translation>
+    </message>
+    <message>
+        <source>%1 names its volume itself; restore the backup on Longhorn&apos;s page, and write the new volumeName</source>
+        <translation>%1 indica da sé il suo volume; ripristina il backup nella UI di Longhorn, e scrivi il nuovo volumeName</translation>
+    </message>
+    <message>
+        <source>the cluster has no namespace kube-system yet; try again</source>
+        <translation>il cluster non ha ancora il namespace kube-system; riprova</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; check its permissions</source>
+        <translation>%1 non è leggibile; controllane i permessi</translation>
+    </message>
+    <message>
+        <source>%1 lists the volumes of another castle; give each castle a folder of its own</source>
+        <translation>%1 elenca i volumi di un altro castello; dai a ogni castello una sua cartella</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>Copies of the volumes on a NAS or in a bucket: the castle rises with its data.</source>
+        <translation>Copie dei volumi su un NAS o in un bucket: il castello risorge con i suoi dati.</translation>
+    </message>
+    <message>
+        <source>make no last backup of the volumes</source>
+        <translation>non fare un ultimo backup dei volumi</translation>
+    </message>
+    <message>
+        <source>you have seen that its host, which does not answer, has no power</source>
+        <translation>hai visto che il suo host, che non risponde, è senza corrente</translation>
+    </message>
+    <message>
+        <source>where to write: a folder or a file</source>
+        <translation>dove scrivere: una cartella o un file</translation>
+    </message>
+    <message>
+        <source>have a dead machine let go of its pods and volumes</source>
+        <translation>libera i pod e i volumi di una macchina morta</translation>
+    </message>
+    <message>
+        <source>list the backups of each volume</source>
+        <translation>elenca i backup di ogni volume</translation>
+    </message>
+    <message>
+        <source>take one volume back to a backup, named by its name or day; else to the newest</source>
+        <translation>riporta un volume a un backup, indicato per nome o per giorno; altrimenti al più recente</translation>
+    </message>
+    <message>
+        <source>do what is due, for cron: an etcd snapshot by schedule, the list of volumes, renewing exported configs</source>
+        <translation>fai ciò che è in scadenza, per cron: lo snapshot periodico di etcd, l’elenco dei volumi, il rinnovo delle configurazioni esportate</translation>
+    </message>
+    <message>
+        <source>ask the Image Factory for new releases of Talos, and show what the castle can be upgraded to</source>
+        <translation>chiedi all’Image Factory le nuove release di Talos, e mostra a cosa si può aggiornare il castello</translation>
+    </message>
+    <message>
+        <source>No claim has a volume of Longhorn.</source>
+        <translation>Nessun claim ha un volume di Longhorn.</translation>
+    </message>
+    <message>
+        <source>%1 is there already; name another file, or delete it first</source>
+        <translation>%1 esiste già; indica un altro file, o prima eliminalo</translation>
+    </message>
+    <message>
+        <source>Saved to %1, for you alone to read.</source>
+        <translation>Salvato in %1, leggibile solo da te.</translation>
+    </message>
+    <message>
+        <source>Nothing is due.</source>
+        <translation>Non c’è nulla in scadenza.</translation>
+    </message>
+    <message>
+        <source>Everything on these machines but the volumes will be lost. Type the castle&apos;s name to go ahead:</source>
+        <translation>Tutto ciò che è su queste macchine, tranne i volumi, andrà perso. Scrivi il nome del castello per proseguire:</translation>
+    </message>
+    <message>
+        <source>  volume %1: %2</source>
+        <translation>  volume %1: %2</translation>
+    </message>
+    <message>
+        <source>restore</source>
+        <comment>action of a plan</comment>
+        <translation>ripristino</translation>
+    </message>
+    <message>
+        <source>back up</source>
+        <comment>action of a plan</comment>
+        <translation>backup</translation>
+    </message>
+    <message>
+        <source>volume %1</source>
+        <translation>volume %1</translation>
+    </message>
+    <message>
+        <source>Lose &amp;etcd and recover</source>
+        <translation>&amp;Perdi etcd e recupera</translation>
+    </message>
+    <message>
+        <source>A drill in the lab: every control plane loses its etcd, which is then recovered from a snapshot</source>
+        <translation>Un’esercitazione nel lab: ogni control plane perde il suo etcd, che poi viene recuperato da uno snapshot</translation>
+    </message>
+    <message>
+        <source>%1 is drained, and Longhorn can neither back up nor restore while it is; “castello uncordon FILE %1” ends that</source>
+        <translation>%1 è in drain, e finché lo è Longhorn non può fare né backup né ripristini; “castello uncordon FILE %1” vi pone fine</translation>
+    </message>
+    <message>
+        <source>the volume %1 was made without its data, perhaps from Git. Take it out of Git, delete it, and deploy again. Meanwhile its label %2 keeps the schedule from pushing out the good backups</source>
+        <translation>il volume %1 è stato creato senza i suoi dati, forse da Git. Toglilo da Git, eliminalo e rifai il deploy. Nel frattempo la sua label %2 impedisce ai backup periodici di scalzare quelli buoni</translation>
+    </message>
+    <message>
+        <source>%1, is backed up first; it has no claim, and is not restored</source>
+        <translation>%1, prima se ne fa il backup; non ha un claim, e non viene ripristinato</translation>
+    </message>
+    <message>
+        <source>no volume is listed in %1, so every claim begins empty</source>
+        <translation>in %1 non è elencato alcun volume, quindi ogni claim parte vuoto</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot use the backup target; unless that changes, the last backup fails</source>
+        <translation>Longhorn non riesce a usare la destinazione dei backup; se resta così, l’ultimo backup fallisce</translation>
+    </message>
+    <message>
+        <source>This is an address of the castle itself, whose backups would be destroyed with it; name a server outside</source>
+        <translation>Questo è un indirizzo del castello stesso, e i backup verrebbero distrutti con lui; indica un server esterno</translation>
+    </message>
+    <message>
+        <source>%1 is destroyed; “castello plan” shows the backups that the next deploy restores</source>
+        <translation>%1 è distrutto; “castello plan” mostra i backup che il prossimo deploy ripristina</translation>
+    </message>
+    <message>
+        <source>%1 has no such backup; “castello backups FILE” lists those that it has, to be named by their name or day (YYYY-MM-DD)</source>
+        <translation>%1 non ha questo backup; “castello backups FILE” elenca quelli che ha, da indicare per nome o per giorno (AAAA-MM-GG)</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <comment>what a step waits for</comment>
+        <translation>%1</translation>
     </message>
 </context>
 <context>
@@ -13040,6 +13689,21 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Run these as root in a shell of a host, then check again. They may be run twice.</source>
         <translation>Da eseguire come root in una shell di un host; poi verifica di nuovo. Si possono eseguire due volte.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::VersionsCommand</name>
+    <message>
+        <source>Check for ne&amp;wer versions</source>
+        <translation>Cerca n&amp;uove versioni</translation>
+    </message>
+    <message>
+        <source>Asks the Image Factory for new releases of Talos, and tells what the castle can be upgraded to</source>
+        <translation>Chiede all’Image Factory le nuove release di Talos, e dice a cosa si può aggiornare il castello</translation>
+    </message>
+    <message>
+        <source>Asking the Image Factory…</source>
+        <translation>Richiesta all’Image Factory…</translation>
     </message>
 </context>
 <context>

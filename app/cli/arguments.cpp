@@ -94,6 +94,8 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isConfirmed = parser.isSet(u"yes"_s);
     arguments.isDestroy = parser.isSet(u"destroy"_s);
     arguments.isExpired = parser.isSet(u"expired"_s);
+    arguments.isWithoutData = parser.isSet(u"without-data"_s);
+    arguments.isHostOff = parser.isSet(u"host-is-off"_s);
     arguments.isAll = parser.isSet(u"all"_s);
     arguments.follows = parser.isSet(u"follow"_s);
     arguments.isPrevious = parser.isSet(u"previous"_s);

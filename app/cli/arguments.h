@@ -29,6 +29,8 @@ struct Arguments
     bool isConfirmed = false; ///< --yes
     bool isDestroy = false; ///< plan --destroy
     bool isExpired = false; ///< destroy --expired
+    bool isWithoutData = false;
+    bool isHostOff = false;
     bool isAll = false;
     bool follows = false;
     bool isPrevious = false;

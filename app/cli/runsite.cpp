@@ -10,6 +10,7 @@
 #include "model/plan/diagnosis.h"
 #include "model/plan/planjson.h"
 #include "model/plan/plansummary.h"
+#include "model/plan/volumesteps.h"
 
 #include <QJsonArray>
 
@@ -37,9 +38,11 @@ Result<void> askConsent(
         return {};
     }
     return isDestroy
-        ? console.confirm(
-              Text::tr(
-                  "Everything on these machines will be lost. Type the castle's name to go ahead:"),
+        ? console.confirm(std::ranges::contains(plan.steps, StepKind::BackUpVolumes, &Step::kind)
+                  ? Text::tr("Everything on these machines but the volumes will be lost. Type the "
+                             "castle's name to go ahead:")
+                  : Text::tr("Everything on these machines will be lost. Type the castle's name to "
+                             "go ahead:"),
               site.castle.name)
         : console.confirm(Text::tr("Go ahead? Type yes:"), u"yes"_s);
 }
@@ -111,6 +114,9 @@ Async<int> runSite(SitePointer site,
         co_return std::unexpected(journal.error());
     }
     CASTELLO_CO_TRY(planned, makePlan(site, purpose, stop));
+    if (given.toNoBackup) {
+        planned.plan = withoutData(planned.plan);
+    }
     showPlan(*console, planned.plan);
     if (planned.plan.isEmpty()) {
         console->printJson(planToJson(planned.plan));

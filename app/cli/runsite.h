@@ -12,6 +12,7 @@ struct Consent
 {
     bool toAnything = false; ///< --yes
     std::optional<Plan> plan {}; ///< to this, and to nothing beyond it
+    bool toNoBackup = false; ///< --without-data
 };
 
 /// Plan, ask, run, verify; the heart of deploy, destroy and rehearse. Returns the exit code.

@@ -108,6 +108,9 @@ void showPlan(const Console &console, const Plan &plan)
     for (const MachineChange &machine : plan.machines) {
         showMachine(console, machine);
     }
+    for (const VolumeChange &volume : plan.volumes) {
+        console.print(Text::tr("  volume %1: %2").arg(volume.name, toText(volume)));
+    }
     showFiles(console, plan.files);
     showFlux(console, plan.steps);
     for (const QString &note : plan.notes) {

@@ -5,9 +5,11 @@
 #include "model/base/duration.h"
 #include "model/plan/plansummary.h"
 #include "model/plan/plantime.h"
+#include "model/plan/volumesteps.h"
 #include "model/providers/providerkind.h"
 #include "qml/theme/theme.h"
 
+#include <QCheckBox>
 #include <QCoreApplication>
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -58,6 +60,7 @@ ConsentDialog::ConsentDialog(
     if (losesData()) {
         addLosses();
     }
+    addVolumes(castle);
     if (losesData() && place != Place::Lab) {
         addNameField();
     }
@@ -86,13 +89,61 @@ void ConsentDialog::addHead(const Castle &castle, double clockFactor)
     }
 }
 
+void ConsentDialog::addList(QListWidget *list)
+{
+    list->setSelectionMode(QAbstractItemView::NoSelection);
+    list->setWordWrap(true);
+    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    list->setFixedWidth(kWidth - 4 * Theme::instance()->wideGap()); // decides where rows break
+    list->resize(list->maximumWidth(), list->height());
+    list->ensurePolished();
+    list->doItemsLayout();
+    const int shown = std::min(list->count(), kMostRows);
+    const int rows = list->visualItemRect(list->item(shown - 1)).bottom() + 1;
+    const int most = screen()->availableGeometry().height()
+        / (m_plan.volumes.isEmpty() ? 3 : 6); // the buttons stay in sight
+    list->setFixedHeight(std::min(rows + 2 * list->frameWidth(), most));
+    m_column->addWidget(list);
+}
+
+void ConsentDialog::addVolumes(const Castle &castle)
+{
+    auto *list = new QListWidget;
+    list->setObjectName(u"consentVolumes"_s);
+    list->setAccessibleName(tr("Volumes"));
+    const auto fill = [this, list] {
+        list->clear();
+        for (const VolumeChange &volume : std::as_const(m_plan.volumes)) {
+            list->addItem(u"%1: %2"_s.arg(volume.name, toText(volume)));
+        }
+    };
+    fill();
+    if (list->count() > 0) {
+        addLabel(m_column, tr("Volumes"));
+        addList(list);
+    } else {
+        list->setParent(this);
+        list->hide();
+    }
+    if (std::ranges::contains(m_plan.steps, StepKind::BackUpVolumes, &Step::kind)) {
+        auto *waiver = new QCheckBox(tr("Destroy &without a last backup"));
+        waiver->setObjectName(u"consentWithoutData"_s);
+        m_column->addWidget(waiver);
+        connect(
+            waiver, &QCheckBox::toggled, this, [this, fill, castle, whole = m_plan](bool isWaived) {
+                m_plan = isWaived ? withoutData(whole) : whole;
+                fill();
+                findChild<QLabel *>(u"consentSum"_s)
+                    ->setText(summarySentences(m_plan, castle).join(u'\n'));
+            });
+    }
+}
+
 void ConsentDialog::addLosses()
 {
     auto *list = new QListWidget;
     list->setObjectName(u"consentLosses"_s);
     list->setAccessibleName(tr("What is lost"));
-    list->setSelectionMode(QAbstractItemView::NoSelection);
-    list->setWordWrap(true);
     for (const MachineChange &change : std::as_const(m_plan.machines)) {
         if (change.action == Action::Delete || change.action == Action::Replace) {
             list->addItem(change.losses.isEmpty()
@@ -101,21 +152,15 @@ void ConsentDialog::addLosses()
                           .arg(change.name, change.losses.join(u", "_s)));
         }
     }
-    list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    list->setFixedWidth(kWidth - 4 * Theme::instance()->wideGap()); // decides where rows break
-    list->resize(list->maximumWidth(), list->height());
-    list->ensurePolished();
-    list->doItemsLayout();
-    const int shown = std::min(list->count(), kMostRows);
-    const int rows = list->visualItemRect(list->item(shown - 1)).bottom() + 1;
-    const int most = screen()->availableGeometry().height() / 3; // the buttons stay in sight
-    list->setFixedHeight(std::min(rows + 2 * list->frameWidth(), most));
     addLabel(m_column,
-        m_place == Place::Lab
+        !m_plan.volumes.isEmpty() && isDestroy()
+            ? tr("These machines and their disks are permanently deleted; of the volumes only "
+                 "backups stay.")
+            : m_place == Place::Lab
             ? tr("These simulated machines and everything on them are permanently deleted.")
             : tr("These machines and everything on them are permanently deleted. The data cannot "
                  "be recovered."));
-    m_column->addWidget(list);
+    addList(list);
     if (isDestroy()) {
         addLabel(m_column,
             tr("The drawing, the secrets and what is in Git stay: you can deploy again."),

@@ -7,6 +7,7 @@
 #include <QDialog>
 
 class QLineEdit;
+class QListWidget;
 class QPushButton;
 class QVBoxLayout;
 
@@ -26,9 +27,14 @@ public:
         double clockFactor,
         QWidget *parent = nullptr);
 
+    /// As it was agreed to: a person may waive the last backup.
+    [[nodiscard]] const Plan &plan() const { return m_plan; }
+
 private:
     void addHead(const Castle &castle, double clockFactor);
     void addLosses();
+    void addVolumes(const Castle &castle);
+    void addList(QListWidget *list);
     void addNameField();
     void addButtons();
     [[nodiscard]] bool isDestroy() const { return m_plan.purpose == Plan::Purpose::Destroy; }

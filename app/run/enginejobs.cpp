@@ -14,6 +14,7 @@
 #include "backends/opening/opensite.h"
 #include "model/base/text.h"
 #include "model/plan/providerplanner.h"
+#include "model/plan/volumesteps.h"
 #include "model/providers/providerkind.h"
 
 namespace castello {
@@ -194,6 +195,9 @@ Async<RunResult> runJob(JobSite job,
         co_return std::unexpected(journal.error());
     }
     CASTELLO_CO_TRY(again, makePlan(site, plan.purpose, stop));
+    if (plan.isWithoutData) {
+        again.plan = withoutData(again.plan);
+    }
     RunResult result;
     if (!staysWithin(again.plan, plan)) {
         result.now = PlanResult {again.plan, viewOf(*again.cluster)};

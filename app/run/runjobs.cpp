@@ -195,7 +195,7 @@ void RunController::Private::looked(const Result<std::optional<WorldView>> &seen
 void RunController::Private::plan(Plan::Purpose purpose, Then then)
 {
     if (then == Then::Ask && live->plan() && live->isPlanCurrent()
-        && live->plan()->purpose == purpose) {
+        && live->plan()->purpose == purpose && !live->plan()->isWithoutData) {
         askConsent(*live->plan());
         return;
     }

@@ -114,6 +114,8 @@ QString itemIcon(ItemKind kind, MachineRole role)
         return u"monitoring"_s;
     case ItemKind::Alerts:
         return u"alerts"_s;
+    case ItemKind::Backups:
+        return u"backups"_s;
     }
     return {};
 }

@@ -31,6 +31,7 @@ target_sources(castello_engine PRIVATE
     flux/longhorn.cpp
     flux/workloads.cpp
     folders.cpp
+    health/deathproof.cpp
     health/healthnews.cpp
     health/healthrecords.cpp
     health/healthwatch.cpp
@@ -71,11 +72,19 @@ target_sources(castello_engine PRIVATE
     steps/talossteps.cpp
     steps/talosupgrade.cpp
     steps/upgradewaits.cpp
+    steps/volumesteps.cpp
     upkeep/exports.cpp
     upkeep/publishedversions.cpp
     upkeep/upkeep.cpp
     verdict.cpp
     verify.cpp
+    volumes/backuptarget.cpp
+    volumes/claims.cpp
+    volumes/lastbackup.cpp
+    volumes/restore.cpp
+    volumes/takeback.cpp
+    volumes/volumeaccess.cpp
+    volumes/volumeobserver.cpp
 )
 target_link_libraries(castello_engine PUBLIC
     castello_flux castello_git castello_imagefactory castello_kubernetes castello_providers castello_run

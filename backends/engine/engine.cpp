@@ -15,6 +15,7 @@
 #include "backends/engine/preflight/preflight.h"
 #include "backends/engine/site.h"
 #include "backends/engine/stepdurations.h"
+#include "backends/engine/volumes/volumeobserver.h"
 #include "backends/run/planrunner.h"
 #include "model/base/text.h"
 #include "model/plan/ownership.h"
@@ -149,6 +150,7 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
     if (const auto other = othersLease(*cluster, world.vms)) {
         notes.append(describe(*other));
     }
+    CASTELLO_CO_CHECK(observeVolumes(cluster, &world, stop));
     if (purpose == Plan::Purpose::Destroy) {
         const auto plan = planDestroy(site->castle, world);
         if (!plan) {

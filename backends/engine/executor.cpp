@@ -56,6 +56,11 @@ constexpr auto kRows = std::to_array<Row>({
     {StepKind::UpgradeControllers, steps::upgradeKubernetesPart},
     {StepKind::UpgradeKubelet, steps::upgradeKubernetesPart},
     {StepKind::SyncManifests, steps::syncManifests},
+    {StepKind::BackUpVolumes, steps::backUpVolumes},
+    {StepKind::ReserveVolumes, steps::reserveVolumes},
+    {StepKind::AwaitBackupTarget, steps::awaitBackupTarget},
+    {StepKind::RestoreVolume, steps::restoreVolume},
+    {StepKind::ListVolumes, steps::listVolumes},
 });
 
 Row rowFor(StepKind kind)

@@ -10,6 +10,7 @@ target_sources(castello_kubernetes PRIVATE
     kubernetesjson.cpp
     kubernetesobjects.cpp
     kubernetesstreams.cpp
+    outofservice.cpp
     podstreams.cpp
 )
 target_link_libraries(castello_kubernetes PUBLIC castello_http)

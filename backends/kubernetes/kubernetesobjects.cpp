@@ -120,6 +120,16 @@ Async<QJsonObject> KubernetesObjects::applyOne(KubernetesRoute route,
     co_return readKubernetesJson(response);
 }
 
+Async<void> KubernetesObjects::patchOne(KubernetesRoute route,
+    std::shared_ptr<Kinds> kinds,
+    KubernetesRef object,
+    QJsonObject fields,
+    std::stop_token stop)
+{
+    CASTELLO_CO_TRY(target, targetOf(route, kinds, object, stop));
+    co_return co_await patchKubernetes(route, target, fields, stop);
+}
+
 Async<void> KubernetesObjects::removeOne(
     KubernetesRoute route, std::shared_ptr<Kinds> kinds, KubernetesRef object, std::stop_token stop)
 {
@@ -190,6 +200,12 @@ Async<QJsonObject> KubernetesObjects::tryOut(
         std::move(object),
         optionsOf(manager, {{u"dryRun"_s, u"All"_s}}),
         std::move(stop));
+}
+
+Async<void> KubernetesObjects::patch(
+    KubernetesRef object, QJsonObject fields, std::stop_token stop) const
+{
+    return patchOne(m_route, m_kinds, std::move(object), std::move(fields), std::move(stop));
 }
 
 Async<void> KubernetesObjects::remove(KubernetesRef object, std::stop_token stop) const

@@ -43,6 +43,9 @@ public:
     /// Succeeds also when there is none. One that a controller holds goes only when that has
     /// cleared up after it. May be repeated after UnknownOutcome.
     [[nodiscard]] Async<void> remove(KubernetesRef object, std::stop_token stop) const;
+    /// A merge patch, in which null takes a field away. Errors: also NotFound.
+    [[nodiscard]] Async<void> patch(
+        KubernetesRef object, QJsonObject fields, std::stop_token stop) const;
     /// Nothing when there is none, or when the kind is not known.
     [[nodiscard]] Async<std::optional<QJsonObject>> read(
         KubernetesRef object, std::stop_token stop) const;
@@ -59,6 +62,11 @@ private:
         std::shared_ptr<Kinds> kinds,
         QJsonObject object,
         QByteArray options,
+        std::stop_token stop);
+    [[nodiscard]] static Async<void> patchOne(KubernetesRoute route,
+        std::shared_ptr<Kinds> kinds,
+        KubernetesRef object,
+        QJsonObject fields,
         std::stop_token stop);
     [[nodiscard]] static Async<void> removeOne(KubernetesRoute route,
         std::shared_ptr<Kinds> kinds,

@@ -33,6 +33,7 @@ QByteArray collectionOf(Watched kind)
         "/apis/helm.toolkit.fluxcd.io/v2/helmreleases",
         "/apis/longhorn.io/v1beta2/volumes",
         "/apis/longhorn.io/v1beta2/nodes",
+        "/apis/longhorn.io/v1beta2/backuptargets",
         "/apis/cert-manager.io/v1/certificates"};
     static_assert(kPaths.size() == size_t(Watched::Certificates) + 1);
     return kPaths.at(size_t(kind));

@@ -41,6 +41,7 @@ struct Versions
     QString metricsServer {};
     QString monitoring {};
     QString gatewayApi {};
+    QString snapshotController {};
     friend bool operator==(const Versions &, const Versions &) = default;
 };
 
@@ -179,6 +180,23 @@ struct Longhorn
     friend bool operator==(const Longhorn &, const Longhorn &) = default;
 };
 
+/// Entries with the keys of a bucket begin so: a castle can put no other secret into its cluster.
+inline constexpr QLatin1StringView kBackupsEntryPrefix {"backups"};
+
+/// Where Longhorn keeps copies of its volumes, outside of the castle.
+struct Backups
+{
+    QString target; ///< as Longhorn takes it: `nfs://nas:/export`, `s3://bucket@region/folder/`
+    QString endpoint {}; ///< of an S3 that is not Amazon's
+    QString credentials = kBackupsEntryPrefix; ///< key store's entry with S3's `KEY-ID:SECRET`
+    QString schedule = QStringLiteral("0 3 * * *"); ///< cron, in UTC
+    int retain = 7; ///< backups of each volume
+    bool hasSnapshotController = true;
+
+    [[nodiscard]] bool isBucket() const { return target.startsWith(u"s3:"); }
+    friend bool operator==(const Backups &, const Backups &) = default;
+};
+
 /// Addresses for services of the kind LoadBalancer. With Cilium as the pod network it hands them
 /// out itself.
 struct MetalLb
@@ -256,6 +274,7 @@ struct Components
     std::optional<Alerts> alerts {};
     std::optional<Monitoring> monitoring {};
     std::optional<GatewayApi> gatewayApi {};
+    std::optional<Backups> backups {};
     friend bool operator==(const Components &, const Components &) = default;
 };
 

@@ -66,6 +66,7 @@ inline constexpr auto kFields<Versions> = std::to_array<Field<Versions>>({
     optional<&Versions::metricsServer>(u"metricsServer"),
     optional<&Versions::monitoring>(u"monitoring"),
     optional<&Versions::gatewayApi>(u"gatewayApi"),
+    optional<&Versions::snapshotController>(u"snapshotController"),
 });
 
 template <>
@@ -278,6 +279,16 @@ inline constexpr auto kFields<GatewayApi> = std::to_array<Field<GatewayApi>>({
 });
 
 template <>
+inline constexpr auto kFields<Backups> = std::to_array<Field<Backups>>({
+    required<&Backups::target>(u"target"),
+    optional<&Backups::endpoint>(u"endpoint"),
+    optional<&Backups::credentials>(u"credentials"),
+    optional<&Backups::schedule>(u"schedule"),
+    optional<&Backups::retain>(u"retain", Between<1, 100>()),
+    optional<&Backups::hasSnapshotController>(u"snapshotController"),
+});
+
+template <>
 inline constexpr auto kFields<Components> = std::to_array<Field<Components>>({
     optional<&Components::longhorn>(u"longhorn"),
     optional<&Components::metallb>(u"metallb"),
@@ -287,6 +298,7 @@ inline constexpr auto kFields<Components> = std::to_array<Field<Components>>({
     optional<&Components::alerts>(u"alerts"),
     optional<&Components::monitoring>(u"monitoring"),
     optional<&Components::gatewayApi>(u"gatewayApi"),
+    optional<&Components::backups>(u"backups"),
 });
 
 template <>

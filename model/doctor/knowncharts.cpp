@@ -32,6 +32,7 @@ const KnownChart *findKnownChart(const QString &name)
             {u"cert-manager"_s, u"certificate"_s, u"issuer"_s},
             40s,
             true},
+        {u"snapshot-controller"_s, {u"snapshot.storage.k8s.io"_s}, {u"volumesnapshot"_s}, 20s},
         {u"metrics-server"_s, {}, {u"autoscaler"_s, u"metrics.k8s.io"_s}, 30s},
         {u"kube-prometheus-stack"_s,
             {u"monitoring.coreos.com"_s},

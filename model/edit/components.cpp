@@ -183,6 +183,19 @@ Result<AddedService> addAlerts(Castle &castle)
     return AddedService {GestureText::tr("Add alerts"), u"components.alerts"_s};
 }
 
+/// With a target that is to be replaced; a rule says so.
+Result<AddedService> addBackups(Castle &castle)
+{
+    if (castle.components.backups) {
+        return isThere();
+    }
+    (void)addLonghorn(castle);
+    (void)addFlux(castle);
+    castle.components.backups = Backups {u"nfs://nas.example.com:/backups/"_s + castle.name};
+    lockVersion(castle, Product::SnapshotController);
+    return AddedService {GestureText::tr("Add backups"), u"components.backups"_s};
+}
+
 /// First the one of the castle's own files, then the one that Flux reads.
 Result<AddedService> addRepository(Castle &castle)
 {
@@ -231,6 +244,8 @@ Result<AddedService> addService(Castle &castle, PaletteKind kind, const QString 
             GestureText::tr("Add monitoring"));
     case PaletteKind::Alerts:
         return addAlerts(castle);
+    case PaletteKind::Backups:
+        return addBackups(castle);
     default:
         return addRepository(castle);
     }

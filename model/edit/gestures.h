@@ -31,6 +31,7 @@ enum class PaletteKind {
     Metrics,
     Monitoring,
     Alerts,
+    Backups,
 };
 
 /// A change that brings a new item, and where that will be found.

@@ -24,6 +24,7 @@ std::optional<ItemKind> kindOfParts(const QStringList &parts)
         {u"components.metricsServer"_s, ItemKind::Metrics},
         {u"components.monitoring"_s, ItemKind::Monitoring},
         {u"components.alerts"_s, ItemKind::Alerts},
+        {u"components.backups"_s, ItemKind::Backups},
         {u"versions.flux"_s, ItemKind::Flux},
         {u"gitops.workloads"_s, ItemKind::Repository},
         {u"gitops.infrastructure"_s, ItemKind::Repository},

@@ -34,6 +34,7 @@ enum class ItemKind {
     Metrics, ///< `components.metricsServer`
     Monitoring, ///< `components.monitoring`
     Alerts, ///< `components.alerts`
+    Backups, ///< `components.backups`
 };
 
 [[nodiscard]] QString providerPath(const QString &provider);

@@ -102,6 +102,8 @@ void removeLonghorn(Castle &castle)
 {
     castle.components.longhorn.reset();
     castle.versions.longhorn.clear();
+    castle.components.backups.reset();
+    castle.versions.snapshotController.clear();
     for (Group &group : castle.groups) {
         group.dataDisks.remove(kLonghornDisk);
     }
@@ -174,6 +176,9 @@ void remove(Castle &castle, const QString &path, ItemKind kind)
         return castle.components.monitoring.reset();
     case ItemKind::Alerts:
         return castle.components.alerts.reset();
+    case ItemKind::Backups:
+        castle.versions.snapshotController.clear();
+        return castle.components.backups.reset();
     case ItemKind::Chart:
         castle.charts.remove(keyOf(path));
         return;

@@ -92,7 +92,8 @@ QString kindText(const HealthItem &item)
     case HealthKind::Service:
         return Text::tr("Service", "health");
     case HealthKind::Volume:
-        return Text::tr("Volume", "health");
+        return item.type.isEmpty() ? Text::tr("Volume", "health")
+                                   : Text::tr("Backup target", "health");
     case HealthKind::Certificate:
         return Text::tr("Certificate", "health");
     case HealthKind::Workload:

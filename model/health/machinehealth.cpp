@@ -197,6 +197,14 @@ HealthItem machineItem(const ObservedCastle &seen, const InspectedMachine &machi
         item.consequence = isOfHost
             ? Text::tr("Nothing runs on it; see its host for what that means.")
             : consequenceOfLosing(seen, {machine.name});
+        const auto isAttached = [&machine](const QJsonObject &volume) {
+            return volume[u"status"][u"currentNodeID"] == machine.name;
+        };
+        if (std::ranges::any_of(seen.objects[Watched::Volumes], isAttached)) {
+            item.consequence += u' '
+                + Text::tr("Pods elsewhere cannot have its volumes until it is back, or marked out "
+                           "of service.");
+        }
     } else {
         findWeakness(seen, machine, item);
     }

@@ -23,6 +23,7 @@ enum class Watched {
     HelmReleases,
     Volumes,
     LonghornMachines,
+    BackupTargets,
     Certificates,
 };
 

@@ -7,6 +7,7 @@
 #include "model/health/assess.h"
 
 #include <QJsonArray>
+#include <QLocale>
 
 #include <algorithm>
 
@@ -156,6 +157,31 @@ HealthItem volumeItem(
     } else {
         item.words = Text::tr("%n replica(s), %1", nullptr, wanted)
                          .arg(printable(status[u"state"].toString()));
+        const QDateTime backedUpAt = timeOf(status[u"lastBackupAt"]);
+        item.words += u"; "_s
+            + (backedUpAt.isValid()
+                    ? Text::tr("backed up %1")
+                          .arg(QLocale().toString(backedUpAt.toLocalTime(), QLocale::ShortFormat))
+                    : Text::tr("no backup"));
+    }
+    return item;
+}
+
+HealthItem backupTargetItem(const QJsonObject &target)
+{
+    HealthItem item {
+        HealthKind::Volume, u"default"_s, u"BackupTarget"_s, {u"components.backups"_s}};
+    item.words = quoted(target[u"spec"][u"backupTargetURL"].toString());
+    if (const ObjectCondition away = findCondition(target[u"status"], u"Unavailable");
+        away.isTrue()) {
+        item.set(HealthState::Failed,
+            u"Unavailable"_s,
+            away.message,
+            {Text::tr("Longhorn cannot use the backup target."),
+                Text::tr("See that it runs and lets the machines in; after a change of its keys, "
+                         "deploy.")});
+        item.consequence = Text::tr("No volume is backed up, and a destroy is refused.");
+        item.since = away.since;
     }
     return item;
 }
@@ -227,6 +253,11 @@ QList<HealthItem> storageHealth(const ObservedCastle &seen)
     const QMap<QString, QStringList> places = replicaPlaces(seen);
     for (const QJsonObject &volume : seen.objects[Watched::Volumes]) {
         items.append(volumeItem(seen, volume, places[volume[u"metadata"][u"name"].toString()]));
+    }
+    if (const QJsonObject target
+        = seen.objects[Watched::BackupTargets].value(u"longhorn-system/default"_s);
+        seen.castle.components.backups && !target.isEmpty()) {
+        items.append(backupTargetItem(target));
     }
     for (const UsageSeries &series : seen.usage) {
         if (series.kind == UsageSeries::Kind::Claim && series.limit.disk > 0

@@ -30,4 +30,5 @@ target_sources(castello_model PRIVATE
     upgraderoute.cpp
     upgradesteps.cpp
     versionchecks.cpp
+    volumesteps.cpp
 )

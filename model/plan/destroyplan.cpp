@@ -6,6 +6,7 @@
 #include "model/plan/plannotes.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/volumesteps.h"
 
 #include <QCoreApplication>
 
@@ -35,7 +36,7 @@ Result<Plan> planDestroy(const Castle &castle, const ObservedWorld &world)
     }
     const QString reason
         = QCoreApplication::translate("castello::Planner", "the castle is destroyed");
-    const QList<StepId> kept = keepCertificates(draft);
+    const QList<StepId> kept = addLastBackup(draft, keepCertificates(draft));
     QList<StepId> gone;
     for (const MachineId &machine : draft.unwanted()) {
         addStopAndDestroy(draft, machine, removalSubject(draft, machine), kept);

@@ -9,6 +9,7 @@
 #include "model/plan/upgrademark.h"
 #include "model/versions/kubernetesversions.h"
 #include "model/versions/removedapis.h"
+#include "model/volumes/livingvolumes.h"
 
 #include <QDateTime>
 
@@ -112,6 +113,8 @@ struct ObservedVm : Hardware
     QString trouble;
     /// The journal of this computer knows its claim's clone, with this id: a run of ours made it.
     bool isOwnClone = false;
+    /// Its host does not answer, and its provider has made sure that nothing runs there.
+    bool isFenced = false;
     /// What the provider's list of VMs said of its configuration right before it was read: the same
     /// again = no reason to read it anew. Empty when it was read by itself.
     QString listedAs;
@@ -254,6 +257,7 @@ struct ObservedWorld
     QString endpoint {};
     QList<ObservedTask> tasks; ///< oldest first; not all, where the token may not see them
     QList<RemovedApiUse> removedApis {}; ///< asked only before an upgrade of Kubernetes
+    ObservedVolumes volumes {}; ///< asked only for a plan
     friend bool operator==(const ObservedWorld &, const ObservedWorld &) = default;
 };
 

@@ -5,9 +5,11 @@
 #include "model/base/text.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <QSet>
 
 #include <algorithm>
+#include <array>
 
 namespace castello {
 
@@ -104,6 +106,36 @@ QString title(const Step &step)
     };
     const QString form = text();
     return form.contains(u"%2") ? form.arg(step.subject, step.version) : form.arg(step.subject);
+}
+
+QString toString(VolumeChange::Fate fate)
+{
+    constexpr std::array kNames {"backed-up", "restored", "left-at-backup", "lost"};
+    return QString::fromLatin1(kNames.at(size_t(fate)));
+}
+
+QString toText(const VolumeChange &change)
+{
+    const QString size = Mebibytes {change.bytes >> 20}.toString();
+    const QString time = QLocale().toString(change.backedUpAt.toLocalTime(), QLocale::ShortFormat);
+    switch (change.fate) {
+    case VolumeChange::Fate::BackedUp:
+        if (!change.name.contains(u'/')) {
+            return Text::tr("%1, is backed up first; it has no claim, and is not restored")
+                .arg(size);
+        }
+        return time.isEmpty() ? Text::tr("%1, is backed up first; no backup so far").arg(size)
+                              : Text::tr("%1, is backed up first; last backup %2").arg(size, time);
+    case VolumeChange::Fate::Restored:
+        return time.isEmpty()
+            ? Text::tr("%1, is restored from its newest backup").arg(size)
+            : Text::tr("%1, is restored from its backup of %2, or a newer one").arg(size, time);
+    case VolumeChange::Fate::LeftAtBackup:
+        return Text::tr("%1, backed up %2; what was written since is lost").arg(size, time);
+    case VolumeChange::Fate::Lost:
+        break;
+    }
+    return Text::tr("%1, has no backup and is lost").arg(size);
 }
 
 bool Plan::hasChanges() const

@@ -69,6 +69,22 @@ struct MachineChange
     friend bool operator==(const MachineChange &, const MachineChange &) = default;
 };
 
+/// What becomes of the data of one volume.
+struct VolumeChange
+{
+    enum class Fate {
+        BackedUp, ///< before anything is destroyed
+        Restored,
+        LeftAtBackup, ///< what was written since is lost
+        Lost,
+    };
+    QString name; ///< its claim, if it has one
+    qint64 bytes = 0;
+    Fate fate = Fate::Lost;
+    QDateTime backedUpAt {}; ///< for the last time so far; invalid = never
+    friend bool operator==(const VolumeChange &, const VolumeChange &) = default;
+};
+
 struct PlanSummary
 {
     int create = 0;
@@ -87,6 +103,8 @@ struct Plan
     QList<Step> steps; ///< a checked DAG in an order that respects `after`
     QList<FileChange> files; ///< what is pushed into the workloads repository
     QStringList notes; ///< translated; disputed VMs and what else a person should know
+    QList<VolumeChange> volumes {};
+    bool isWithoutData = false; ///< a person waived the last backup: see withoutData
     friend bool operator==(const Plan &, const Plan &) = default;
 
     /// Replaced machines count in create and in destroy, as in Terraform.
@@ -107,6 +125,9 @@ struct Plan
 
 [[nodiscard]] QString toString(Action action); ///< stable name: `create`, `no-op`
 [[nodiscard]] QString title(const Step &step); ///< translated: “Create VM worker-4”
+[[nodiscard]] QString toString(VolumeChange::Fate fate); ///< stable name: `backed-up`
+/// Translated: its size and its fate.
+[[nodiscard]] QString toText(const VolumeChange &change);
 
 /// The sum in words: “1 to create, 0 to change, 0 to destroy”, or that nothing changes.
 [[nodiscard]] QString summaryText(const Plan &plan);

@@ -81,6 +81,14 @@ QJsonObject toJson(const MachineChange &change)
     };
 }
 
+QJsonObject toJson(const VolumeChange &change)
+{
+    return {{u"name"_s, change.name},
+        {u"bytes"_s, change.bytes},
+        {u"fate"_s, toString(change.fate)},
+        {u"backedUpAt"_s, change.backedUpAt.toUTC().toString(Qt::ISODate)}};
+}
+
 /// Reads one object strictly. The first fault is kept; the values read after it mean nothing.
 class Reader
 {
@@ -262,6 +270,18 @@ FileChange readFile(const QJsonValue &value, QString &fault)
     return change;
 }
 
+VolumeChange readVolume(const QJsonValue &value, QString &fault)
+{
+    using enum VolumeChange::Fate;
+    Reader reader(value, fault);
+    const VolumeChange change {reader.text(u"name"_s),
+        reader.number(u"bytes"_s),
+        reader.oneOf(u"fate"_s, std::array {BackedUp, Restored, LeftAtBackup, Lost}),
+        QDateTime::fromString(reader.text(u"backedUpAt"_s), Qt::ISODate)};
+    reader.finish();
+    return change;
+}
+
 Plan readPlan(const QJsonObject &object, QString &fault)
 {
     Reader reader(object, fault);
@@ -281,6 +301,10 @@ Plan readPlan(const QJsonObject &object, QString &fault)
         for (const QJsonValue &file : reader.list(u"files"_s)) {
             plan.files.append(readFile(file, fault));
         }
+    }
+    for (const QJsonValue &volume :
+        reader.has(u"volumes"_s) ? reader.list(u"volumes"_s) : QJsonArray()) {
+        plan.volumes.append(readVolume(volume, fault));
     }
     for (const QJsonValue &machine : reader.list(u"machines"_s)) {
         plan.machines.append(readMachine(machine, fault));
@@ -326,6 +350,13 @@ QByteArray planToJson(const Plan &plan)
     };
     if (!files.isEmpty()) {
         object.insert(u"files"_s, files);
+    }
+    QJsonArray volumes;
+    for (const VolumeChange &volume : plan.volumes) {
+        volumes.append(toJson(volume));
+    }
+    if (!volumes.isEmpty()) {
+        object.insert(u"volumes"_s, volumes);
     }
     return QJsonDocument(object).toJson(QJsonDocument::Indented);
 }

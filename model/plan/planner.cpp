@@ -14,6 +14,7 @@
 #include "model/plan/removalsteps.h"
 #include "model/plan/upgradesteps.h"
 #include "model/plan/versionchecks.h"
+#include "model/plan/volumesteps.h"
 
 #include <QSet>
 
@@ -162,6 +163,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     }
     addGitOps(draft);
     addKeeping(draft);
+    addRestores(draft);
     addMachineChanges(draft);
     addResourceNotes(draft);
     addOwnershipNotes(draft);

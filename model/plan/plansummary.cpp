@@ -68,8 +68,8 @@ QString servicesSentence(const Plan &plan)
 QString gitSentence(const Plan &plan, const Castle &castle)
 {
     const bool keeps = castle.gitops.infrastructure
-        && (hasStepOf(plan, StepKind::EnsureSecrets)
-            || hasStepOf(plan, StepKind::KeepCertificates));
+        && (hasStepOf(plan, StepKind::EnsureSecrets) || hasStepOf(plan, StepKind::KeepCertificates)
+            || hasStepOf(plan, StepKind::BackUpVolumes) || hasStepOf(plan, StepKind::ListVolumes));
     return sentenceOf(Text::tr("Git: %1."),
         {plan.files.isEmpty() ? QString()
                               : Text::tr("%n file(s) change in the workloads repository",
@@ -84,8 +84,20 @@ QString gitSentence(const Plan &plan, const Castle &castle)
 QString dataSentence(const Plan &plan)
 {
     const int machines = plan.summary().destroy;
+    using enum VolumeChange::Fate;
+    const auto count = [&plan](VolumeChange::Fate fate) {
+        return int(std::ranges::count(plan.volumes, fate, &VolumeChange::fate));
+    };
     return sentenceOf(Text::tr("Data: %1."),
-        {machines > 0
+        {count(BackedUp) > 0 ? Text::tr("%n volume(s) to back up first", nullptr, count(BackedUp))
+                             : QString(),
+            count(Restored) > 0 ? Text::tr("%n volume(s) to restore", nullptr, count(Restored))
+                                : QString(),
+            count(LeftAtBackup) > 0
+                ? Text::tr("%n volume(s) left at an earlier backup", nullptr, count(LeftAtBackup))
+                : QString(),
+            count(Lost) > 0 ? Text::tr("%n volume(s) lost", nullptr, count(Lost)) : QString(),
+            machines > 0
                 ? Text::tr("the disks of %n machine(s) are deleted for good", nullptr, machines)
                 : QString(),
             hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("every Longhorn volume is deleted")

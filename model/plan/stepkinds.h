@@ -54,6 +54,11 @@ enum class StepKind {
     UpgradeKubelet,
     SyncManifests, ///< kube-proxy, CoreDNS and flannel follow; without a version it ends the
                    ///< upgrade
+    BackUpVolumes, ///< all of them, with their pods stopped; after a failure those run again
+    ReserveVolumes, ///< claims that Flux makes later are bound to what will be restored
+    AwaitBackupTarget, ///< Longhorn has read it
+    RestoreVolume, ///< of one claim
+    ListVolumes, ///< the list beside the castle is that of this cluster
 };
 
 /// Everything that is said of a kind of step.

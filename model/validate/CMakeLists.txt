@@ -3,6 +3,7 @@
 target_sources(castello_model PRIVATE
     addressrules.cpp
     apprules.cpp
+    backuprules.cpp
     chartrules.cpp
     clearsecrets.cpp
     patchsecrets.cpp

@@ -101,6 +101,9 @@ void checkGateway(const Castle &castle, Findings &findings);
 void checkCharts(const Castle &castle, Findings &findings);
 void checkObservability(const Castle &castle, Findings &findings);
 
+// backuprules.cpp
+void checkBackups(const Castle &castle, Findings &findings);
+
 [[nodiscard]] bool isDnsLabel(QStringView text);
 /// Labels with dots between them: `blog.example.org`.
 [[nodiscard]] bool isDnsName(QStringView text);

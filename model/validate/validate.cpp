@@ -63,6 +63,7 @@ constexpr std::array kRules {
     checkGateway,
     checkCharts,
     checkObservability,
+    checkBackups,
 };
 
 } // namespace

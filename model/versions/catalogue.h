@@ -21,6 +21,7 @@ enum class Product {
     MetricsServer,
     Monitoring,
     GatewayApi,
+    SnapshotController,
 };
 
 struct Release

@@ -16,7 +16,8 @@ QString Versions::*lockOf(Product product)
         &Versions::certManager,
         &Versions::metricsServer,
         &Versions::monitoring,
-        &Versions::gatewayApi};
+        &Versions::gatewayApi,
+        &Versions::snapshotController};
     return kInOrderOfProduct.at(size_t(product));
 }
 
@@ -52,6 +53,8 @@ bool isUsed(const Castle &castle, Product product)
         return has.monitoring.has_value();
     case Product::GatewayApi:
         return has.gatewayApi.has_value();
+    case Product::SnapshotController:
+        return has.backups && has.backups->hasSnapshotController;
     }
     Q_UNREACHABLE_RETURN(false);
 }

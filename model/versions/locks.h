@@ -19,7 +19,8 @@ inline constexpr std::array kComponentProducts {Product::Longhorn,
     Product::CertManager,
     Product::MetricsServer,
     Product::Monitoring,
-    Product::GatewayApi};
+    Product::GatewayApi,
+    Product::SnapshotController};
 
 /// The member that locks it.
 [[nodiscard]] QString Versions::*lockOf(Product product);

@@ -28,6 +28,7 @@ castello_add_acceptance_test(tst_ownsources)
 castello_add_acceptance_test(tst_report)
 castello_add_acceptance_test(tst_doctorcommand)
 castello_add_acceptance_test(tst_upgrading)
+castello_add_acceptance_test(tst_risingwithdata)
 
 # Thirty kills at seeded moments; ./dev soak does one after every event.
 add_test(NAME tst_killanywhere COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/soak/kill_anywhere.py
@@ -43,7 +44,7 @@ qt_add_executable(castello-screenreader
     screenreader/accessibilitybus.cpp screenreader/castello-screenreader.cpp)
 target_link_libraries(castello-screenreader PRIVATE castello_settings castello_test_places castello_model Qt6::DBus Qt6::Test)
 castello_add_acceptance_test(tst_screenreader)
-set_tests_properties(tst_screenreader PROPERTIES TIMEOUT 1200)
+set_tests_properties(tst_screenreader PROPERTIES TIMEOUT 1200 COST 1000)
 add_subdirectory(window)
 
 # What is on the screen and where, for tst_realwindow.

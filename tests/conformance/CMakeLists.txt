@@ -26,7 +26,8 @@ foreach(name tst_realcharts tst_realremoval)
 endforeach()
 
 castello_add_test(kubernetes/tst_realwatch LINK castello_kubernetes castello_secrets)
-set_tests_properties(tst_realwatch PROPERTIES LABELS conformance)
+castello_add_test(kubernetes/tst_realvolumes LINK castello_engine)
+set_tests_properties(tst_realwatch tst_realvolumes PROPERTIES LABELS conformance)
 
 castello_add_test(talos/tst_realtalos LINK castello_secrets castello_test_schema)
 set_tests_properties(tst_realtalos PROPERTIES LABELS conformance TIMEOUT 3600)

@@ -84,6 +84,7 @@ castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 20000
     SOURCES model/health/assess.cpp model/health/castleevent.cpp model/health/fluxhealth.cpp model/health/healthitem.cpp
         model/health/healthreport.cpp model/health/loglines.cpp model/health/machinehealth.cpp model/health/observedcastle.cpp
         model/health/storagehealth.cpp model/health/upkeep.cpp model/health/usage.cpp model/health/workloadhealth.cpp model/health/workloads.cpp)
+castello_add_fuzzer(fuzz_volumelist LIBRARY castello_model INPUTS 10000 SOURCES model/volumes/volumelist.cpp)
 castello_add_fuzzer(fuzz_knownhosts LIBRARY castello_git INPUTS 1000000
     SOURCES backends/git/knownhosts.cpp)
 castello_add_fuzzer(fuzz_gitconfig LIBRARY castello_git INPUTS 20000

@@ -78,7 +78,7 @@ Async<int> destroy(Arguments arguments, const Console *console, std::stop_token 
             co_return 0;
         }
     }
-    const Consent consent {arguments.isConfirmed};
+    const Consent consent {arguments.isConfirmed, {}, arguments.isWithoutData};
     CASTELLO_CO_TRY(code, runSite(site, Plan::Purpose::Destroy, consent, console, stop));
     co_return code;
 }

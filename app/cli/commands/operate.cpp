@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-// castello restart, cordon, drain, uncordon and scale.
+// castello restart, cordon, drain, uncordon, scale, out-of-service and restore.
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "backends/engine/health/operations.h"
@@ -21,11 +21,20 @@ Result<Operation> operationOf(const Arguments &arguments)
         {u"cordon"_s, Kind::Cordon},
         {u"uncordon"_s, Kind::Uncordon},
         {u"drain"_s, Kind::Drain},
-        {u"scale"_s, Kind::Scale}};
+        {u"scale"_s, Kind::Scale},
+        {u"out-of-service"_s, Kind::OutOfService}};
+    if (arguments.command == u"restore") {
+        return Operation {.kind = Kind::Restore,
+            .target = arguments.positional.at(1),
+            .when = arguments.positional.value(2)};
+    }
     const QString replicas = arguments.positional.value(2, u"0"_s);
     bool isNumber = false;
-    const Operation operation {
-        kinds[arguments.command], arguments.positional.at(1), replicas.toInt(&isNumber)};
+    const Operation operation {kinds[arguments.command],
+        arguments.positional.at(1),
+        replicas.toInt(&isNumber),
+        {},
+        arguments.isHostOff};
     if (!isNumber || operation.replicas < 0) {
         return failure(ErrorCode::InvalidInput,
             Text::tr("“%1” is no number of replicas; write 0 or more").arg(replicas));
@@ -50,7 +59,9 @@ Async<int> operate(Arguments arguments, const Console *console, std::stop_token 
     for (const QString &consequence : std::as_const(told.consequences)) {
         console->print(consequence);
     }
-    if (const auto consent = arguments.isConfirmed
+    const bool isRefused
+        = !told.unprovenHost.isEmpty() && !arguments.isHostOff; // below, whatever is answered
+    if (const auto consent = arguments.isConfirmed || isRefused
             ? Result<void>()
             : console->confirm(Text::tr("Go ahead? Type yes:"), u"yes"_s);
         !consent) {

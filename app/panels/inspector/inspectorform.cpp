@@ -304,7 +304,8 @@ bool isAdvanced(const FormField &field)
     static const QStringList keys = QStringLiteral(
         "podSubnet serviceSubnet dualStack podSubnetIpv6 serviceSubnetIpv6 dnsDomain kubeProxy "
         "sysctls kernelModules registryMirrors diskEncryption patches cpuType startupOrder "
-        "labels taints absent hostname ipv6 ipv6Gateway ntp mtu follow after privileged")
+        "labels taints absent hostname ipv6 ipv6Gateway ntp mtu follow after privileged "
+        "snapshotController")
                                         .split(u' ');
     const QString path = field.target.paths.value(0);
     const bool isOtherVersion = path.startsWith(u"versions.")

@@ -183,6 +183,12 @@ QList<OutlineItem> componentItems(const Components &components)
             Text::tr("Monitoring"),
             components.monitoring->host));
     }
+    if (components.backups) {
+        items.append(item(ItemKind::Backups,
+            u"components.backups"_s,
+            Text::tr("Backups"),
+            components.backups->target));
+    }
     if (components.alerts) {
         items.append(item(ItemKind::Alerts, u"components.alerts"_s, Text::tr("Alerts"), {}));
     }

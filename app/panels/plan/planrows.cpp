@@ -271,6 +271,24 @@ std::optional<PlanRow> fluxRow(const Plan &plan)
     return row.children.isEmpty() ? std::nullopt : std::optional(row);
 }
 
+PlanRow volumeRow(const VolumeChange &volume)
+{
+    using enum VolumeChange::Fate;
+    const Action action = volume.fate == Restored ? Action::Create
+        : volume.fate == BackedUp                 ? Action::Update
+                                                  : Action::Delete;
+    const QString word = volume.fate == Restored ? Text::tr("restore", "action of a plan")
+        : volume.fate == BackedUp                ? Text::tr("back up", "action of a plan")
+                                                 : actionWord(action);
+    return {PlanRow::Kind::Change,
+        action,
+        word,
+        Text::tr("volume %1").arg(volume.name),
+        toText(volume),
+        {},
+        {}};
+}
+
 PlanRow unchangedRow(const QList<PlanRow> &machines)
 {
     QStringList names;
@@ -305,6 +323,7 @@ QList<PlanRow> planRows(const Plan &plan)
             rows.append(changeRow(plan, change));
         }
     }
+    std::ranges::transform(plan.volumes, std::back_inserter(rows), volumeRow);
     for (const Step &step : plan.steps) {
         if (const auto row = sharedRow(plan, step)) {
             rows.append(*row);

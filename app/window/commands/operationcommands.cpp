@@ -6,6 +6,7 @@
 #include "app/widgets/messagearea.h"
 #include "app/window/actionregistry.h"
 #include "app/workspace.h"
+#include "backends/engine/volumes/takeback.h"
 
 #include <QInputDialog>
 
@@ -51,6 +52,14 @@ OperationCommands::OperationCommands(
         u"cluster.scale"_s,
         tr("Sc&ale…"),
         tr("Sets the replicas of a Deployment or StatefulSet"));
+    add(Kind::OutOfService,
+        u"cluster.outOfService"_s,
+        tr("Mar&k out of service…"),
+        tr("Has a dead machine let go of its pods and volumes, once it is surely off"));
+    add(Kind::Restore,
+        u"cluster.restore"_s,
+        tr("Restore a &backup…"),
+        tr("Takes the volume back to one of its backups"));
     connect(&workspace->monitor, &CastleMonitor::changed, this, &OperationCommands::followSubject);
     connect(&workspace->monitor,
         &CastleMonitor::subjectChanged,
@@ -97,9 +106,12 @@ void OperationCommands::followSubject()
     need(Kind::Restart,
         isMachine || hasReplicas || type == u"DaemonSet",
         tr("Select a machine or an application, or a workload in Health"));
-    for (const Kind kind : {Kind::Cordon, Kind::Drain, Kind::Uncordon}) {
+    for (const Kind kind : {Kind::Cordon, Kind::Drain, Kind::Uncordon, Kind::OutOfService}) {
         need(kind, isMachine, tr("Select a machine first"));
     }
+    need(Kind::Restore,
+        subject && subject->kind == HealthKind::Volume && subject->type.isEmpty(),
+        tr("Select a volume in Health"));
     need(Kind::Scale,
         hasReplicas,
         tr("Select an application, or a Deployment or StatefulSet in Health"));
@@ -110,6 +122,10 @@ void OperationCommands::begin(Operation::Kind kind)
     const auto subject = m_workspace->monitor.subject();
     const auto site = m_workspace->run.livingSite();
     if (!subject || !end(site.transform([](const JobSite &) { }))) {
+        return;
+    }
+    if (kind == Operation::Kind::Restore) {
+        askForBackup(*site, subject->name);
         return;
     }
     const Operation operation {
@@ -131,6 +147,44 @@ void OperationCommands::begin(Operation::Kind kind)
     dialog->open();
 }
 
+void OperationCommands::askForBackup(const JobSite &site, const QString &claim)
+{
+    m_job.abandon();
+    m_job.startAt<QList<ClaimBackups>>(
+        site, backupsByClaim, [=, this](const Result<QList<ClaimBackups>> &claims) {
+            QStringList names;
+            QStringList lines;
+            for (const ClaimBackups &known : claims.value_or(QList<ClaimBackups>())) {
+                for (const VolumeBackup &backup :
+                    known.volume.claim == claim ? known.backups : QList<VolumeBackup>()) {
+                    names << backup.name;
+                    lines << m_workspace->monitor.timeText(backup.time) + u" · "_s + backup.name;
+                }
+            }
+            const Result<void> none = failure(ErrorCode::NotFound,
+                tr("%1 has no backup. Backups, from the palette, makes them by schedule.")
+                    .arg(claim));
+            if (!end(claims.and_then(
+                    [&](const auto &) { return names.isEmpty() ? none : Result<void>(); }))) {
+                return;
+            }
+            auto *dialog = new QInputDialog(m_parent);
+            dialog->setObjectName(u"backupQuestion"_s);
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            dialog->setWindowTitle(tr("Restore a backup"));
+            dialog->setLabelText(tr("&Backup of %1:").arg(claim));
+            dialog->setComboBoxItems(lines);
+            connect(dialog, &QInputDialog::textValueSelected, this, [=, this](const QString &line) {
+                plan(site,
+                    {.kind = Operation::Kind::Restore,
+                        .target = claim,
+                        .when = names.at(lines.indexOf(line))});
+            });
+            dialog->open();
+        });
+    showProgress(tr("Looking for backups…"));
+}
+
 void OperationCommands::plan(const JobSite &site, const Operation &operation)
 {
     m_job.abandon();
@@ -146,14 +200,17 @@ void OperationCommands::plan(const JobSite &site, const Operation &operation)
             const QString place = site.place == Place::Lab
                 ? tr("%1, in the lab?").arg(told->title)
                 : tr("%1, in %2?", "operation, castle").arg(told->title, site.castle.name);
+            Operation agreed = operation;
+            agreed.isHostOff = !told->unprovenHost.isEmpty(); // which the button says
             const QString steps = u"• "_s + told->steps.join(u"\n• "_s);
             confirm(m_parent,
                 {u"performOperation"_s,
                     place,
                     (QStringList {steps} + told->consequences).join(u"\n\n"_s),
-                    m_commands[operation.kind]->text().remove(u'…'),
+                    agreed.isHostOff ? tr("%1 has &no power: go on").arg(told->unprovenHost)
+                                     : m_commands[operation.kind]->text().remove(u'…'),
                     operation.kind == Operation::Kind::Uncordon},
-                [=, this] { perform(site, operation, *told); });
+                [=, this] { perform(site, agreed, *told); });
         });
     showProgress(tr("Checking the impact…"));
 }

@@ -13,8 +13,8 @@ class ActionRegistry;
 class MessageArea;
 struct Workspace;
 
-/// Restart, cordon, drain, uncordon and scale of the monitor's subject: each tells its steps and
-/// consequences and asks, then goes on in a message that can stop it.
+/// Restart, cordon, drain, uncordon, scale, out of service and restore of the monitor's subject:
+/// each tells its steps and consequences and asks, then goes on in a message that can stop it.
 class OperationCommands : public QObject
 {
     Q_OBJECT
@@ -29,6 +29,7 @@ public:
 private:
     void followSubject();
     void begin(Operation::Kind kind);
+    void askForBackup(const JobSite &site, const QString &claim);
     void plan(const JobSite &site, const Operation &operation);
     void perform(const JobSite &site, const Operation &operation, const OperationPlan &agreed);
     void showProgress(const QString &text);

@@ -152,7 +152,13 @@ void RunCommands::askForConsent(const Plan &plan)
     auto *dialog = new ConsentDialog(
         plan, m_workspace->session.castle(), run.place(), run.clockFactor(), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, &m_workspace->run, &RunController::carryOut);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, plan] {
+        LiveState &live = m_workspace->live;
+        if (dialog->plan().isWithoutData && live.isPlanCurrent() && live.plan() == plan) {
+            live.setPlan(dialog->plan(), m_workspace->session.castle());
+        }
+        m_workspace->run.carryOut();
+    });
     dialog->open();
 }
 

@@ -30,6 +30,9 @@ QStringList subjectCommandIds(const Workspace &workspace)
     add((is(HealthKind::Machine) || is(HealthKind::Host)) && !isLab, u"cluster.console"_s);
     add(is(HealthKind::Machine),
         u"cluster.restart cluster.cordon cluster.drain cluster.uncordon"_s);
+    add(is(HealthKind::Machine) && subject->state == HealthState::Failed,
+        u"cluster.outOfService"_s);
+    add(is(HealthKind::Volume) && subject->type.isEmpty(), u"cluster.restore"_s);
     add(isLab && is(HealthKind::Host), u"drill.power-cut drill.dhcp"_s);
     add(isLab && is(HealthKind::Machine), u"drill.crash drill.full-disk"_s);
     return ids;

@@ -7,6 +7,7 @@
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/volumes/volumelist.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -18,8 +19,10 @@ using namespace Qt::StringLiterals;
 QStringList filesToKeep(const Site &site)
 {
     QStringList files = fluxKeyFiles(site.castle);
-    if (QFileInfo::exists(QDir(site.filesFolder).filePath(kCertificatesFile))) {
-        files.append(kCertificatesFile);
+    for (const QLatin1StringView file : {kCertificatesFile, kVolumeListFile}) {
+        if (QFileInfo::exists(QDir(site.filesFolder).filePath(file))) {
+            files.append(file);
+        }
     }
     const QString bundle = QDir(site.filesFolder).relativeFilePath(bundlePath(site));
     if (!bundle.startsWith("../"_L1)) { // else it is somebody else's affair

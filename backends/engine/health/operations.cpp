@@ -3,14 +3,19 @@
 #include "backends/engine/health/operations.h"
 
 #include "backends/engine/engine.h"
+#include "backends/engine/health/deathproof.h"
 #include "backends/engine/lease.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
+#include "backends/engine/volumes/takeback.h"
 #include "backends/http/formencoding.h"
 #include "backends/kubernetes/kubernetesjson.h"
+#include "backends/kubernetes/outofservice.h"
 #include "model/base/text.h"
 #include "model/health/assess.h"
 #include "model/plan/changesteps.h"
+
+#include <QLocale>
 
 namespace castello {
 
@@ -30,6 +35,7 @@ struct Prepared
     QByteArray target {}; ///< of the patch
     QJsonObject patch {};
     PlannedWorld restart {};
+    TakeBack restore {};
 };
 
 QJsonObject nested(const QStringList &path, QJsonValue value)
@@ -161,6 +167,37 @@ Async<Prepared> prepareRestart(LookoutPointer lookout, QString name, std::stop_t
     co_return prepared;
 }
 
+/// With our mark, so that the deploy that brings it back takes both away.
+Async<Prepared> prepareOutOfService(LookoutPointer lookout, QString name, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(proof, proveDeath(lookout, name, stop));
+    const OperationPlan told {Text::tr("Mark %1 out of service").arg(name),
+        {Text::tr("Cordon %1, and taint it node.kubernetes.io/out-of-service").arg(name)},
+        {proof.words,
+            Text::tr("Its pods end at once and start elsewhere, with their volumes. When it is "
+                     "back, deploy or uncordon it.")},
+        proof.unprovenHost};
+    co_return Prepared {.told = told,
+        .items = lookout->seen.machines[name].items,
+        .target = "/api/v1/nodes/" + percentEncode(name),
+        .patch = cordonPatch(true)};
+}
+
+Async<Prepared> prepareRestore(LookoutPointer lookout, Operation operation, std::stop_token stop)
+{
+    const QString &claim = operation.target;
+    CASTELLO_CO_TRY(order, proposeTakeBack(lookout->site, claim, operation.when, stop));
+    const QString time = QLocale().toString(order.backup.time.toLocalTime(), QLocale::ShortFormat);
+    const OperationPlan told {Text::tr("Take %1 back to %2", "claim, time").arg(claim, time),
+        {Text::tr("Restore %1 into a new volume, while its pods run on").arg(order.backup.name),
+            Text::tr("Make the claim anew for that volume, and restart its pods")},
+        {Text::tr("The application no longer sees what was written since. That stays in the volume "
+                  "%1, until you delete it or destroy the castle.")
+                .arg(order.volume.volume)}};
+    co_return Prepared {
+        .told = told, .items = lookout->seen.itemsIn(claim.section(u'/', 0, 0)), .restore = order};
+}
+
 Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::stop_token stop)
 {
     CASTELLO_CO_TRY(lookout, inspect(site, stop));
@@ -183,6 +220,8 @@ Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::sto
         prepared = co_await prepareRestart(lookout, operation.target, stop);
     } else if (seen.kubernetesTrouble) {
         prepared = std::unexpected(*seen.kubernetesTrouble);
+    } else if (operation.kind == Kind::Restore) {
+        prepared = co_await prepareRestore(lookout, operation, stop);
     } else if (operation.kind == Kind::Restart || operation.kind == Kind::Scale) {
         prepared = findWorkload(seen, operation.target).and_then([&](const Workload &workload) {
             return prepareForWorkload(seen, workload, operation);
@@ -191,6 +230,8 @@ Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::sto
         prepared = failure(ErrorCode::NotFound,
             Text::tr("%1 is no machine of this castle; it has: %2")
                 .arg(operation.target, someOf(seen.machines.keys())));
+    } else if (operation.kind == Kind::OutOfService) {
+        prepared = co_await prepareOutOfService(lookout, operation.target, stop);
     } else {
         prepared = prepareCordon(seen, operation);
     }
@@ -227,15 +268,22 @@ Async<void> runRestart(PlannedWorld restart, Say say, std::stop_token stop)
     co_return {};
 }
 
-Async<void> runPatch(Prepared prepared, Operation operation, Say say, std::stop_token stop)
+Async<void> runChange(Prepared prepared, Operation operation, Say say, std::stop_token stop)
 {
     const ClusterPointer cluster = prepared.lookout->cluster;
     if (const auto lease = othersLease(*cluster, cluster->world.vms)) {
         co_return refuse(*lease);
     }
+    if (operation.kind == Kind::Restore) {
+        co_return co_await takeBack(cluster, prepared.restore, say, stop);
+    }
     const KubernetesClient kubernetes = *cluster->kubernetes(); // it has answered
     say(prepared.told.steps.first());
     CASTELLO_CO_CHECK(patchKubernetes(kubernetes.route(), prepared.target, prepared.patch, stop));
+    if (operation.kind == Kind::OutOfService || operation.kind == Kind::Uncordon) {
+        CASTELLO_CO_CHECK(setOutOfService(
+            kubernetes.objects(), operation.target, operation.kind == Kind::OutOfService, stop));
+    }
     if (operation.kind == Kind::Drain) {
         const std::function<void(DrainProgress)> progress = [&say](const DrainProgress &drain) {
             say(drain.blockedPod.isEmpty()
@@ -273,12 +321,18 @@ Async<void> performOperation(
             Text::tr("the cluster has changed since you were asked, and nothing was done; ask "
                      "again to see what would happen now"));
     }
+    if (!agreed.unprovenHost.isEmpty() && !operation.isHostOff) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("nothing proves that %1 is off, and nothing was done. If you have seen that "
+                     "it has no power, say so with --host-is-off")
+                .arg(agreed.unprovenHost));
+    }
     const QDateTime begun = site->now();
     Result<void> done;
     if (prepared.restart.cluster) {
         done = co_await runRestart(prepared.restart, say, stop);
     } else {
-        done = co_await runPatch(prepared, operation, say, stop);
+        done = co_await runChange(prepared, operation, say, stop);
     }
     prepared.lookout->records.keepEvents(
         {{QUuid::createUuid().toString(QUuid::WithoutBraces),

@@ -9,11 +9,14 @@ namespace castello {
 
 struct Operation
 {
-    enum class Kind { Restart, Cordon, Uncordon, Drain, Scale };
+    enum class Kind { Restart, Cordon, Uncordon, Drain, Scale, OutOfService, Restore };
     Kind kind = Kind::Restart;
-    /// A machine; of Restart and Scale also a workload, as findWorkload knows it.
+    /// A machine; of Restart and Scale also a workload, as findWorkload knows it; of Restore a
+    /// claim.
     QString target;
     int replicas = 0; ///< of Scale
+    QString when {}; ///< of Restore, as proposeTakeBack
+    bool isHostOff = false; ///< a person vouches for OperationPlan::unprovenHost
 };
 
 /// What an operation would do; all translated.
@@ -22,6 +25,9 @@ struct OperationPlan
     QString title;
     QStringList steps;
     QStringList consequences;
+    /// Nobody can tell whether it runs: nothing is done unless a person has seen that it has no
+    /// power.
+    QString unprovenHost {};
 
     friend bool operator==(const OperationPlan &, const OperationPlan &) = default;
 };

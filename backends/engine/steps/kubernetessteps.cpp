@@ -3,6 +3,7 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/machines/machinereadiness.h"
 #include "backends/engine/steps/steps.h"
+#include "backends/kubernetes/outofservice.h"
 #include "model/base/text.h"
 #include "model/generate/talos/castlesettings.h"
 
@@ -193,7 +194,10 @@ Async<QString> uncordon(ClusterPointer cluster, Step step, StepNotes *context, s
             co_return own && own->isUnschedulable ? Text::tr("stays cordoned, as somebody left it")
                                                   : Text::tr("takes pods");
         }
-        const auto done = co_await kubernetes->uncordon(own->name, stop);
+        auto done = co_await setOutOfService(kubernetes->objects(), own->name, false, stop);
+        if (done) {
+            done = co_await kubernetes->uncordon(own->name, stop);
+        }
         if (done) {
             co_return Text::tr("takes pods again");
         }

@@ -6,6 +6,7 @@
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/steps/steps.h"
+#include "backends/engine/volumes/backuptarget.h"
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 
@@ -17,6 +18,9 @@ Async<QString> ensureSecrets(ClusterPointer cluster, Step, StepNotes *context, s
     const auto trouble = dnsTrouble(*site);
     if (trouble && cluster->vms.isEmpty()) { // before anything is made
         co_return std::unexpected(*trouble);
+    }
+    if (cluster->vms.isEmpty()) {
+        CASTELLO_CO_CHECK(requireBackupKeys(cluster));
     }
     context->report(Text::tr("the operator's identity from the key store"));
     const bool hadAccess = cluster->hasAccess();

@@ -94,6 +94,18 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
 [[nodiscard]] Async<QString> removeLonghorn(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
+// volumesteps.cpp
+[[nodiscard]] Async<QString> backUpVolumes(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> reserveVolumes(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> awaitBackupTarget(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> restoreVolume(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> listVolumes(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+
 // talosupgrade.cpp
 [[nodiscard]] Async<QString> pullInstaller(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);

@@ -6,6 +6,7 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/site.h"
 #include "backends/engine/upkeep/exports.h"
+#include "backends/engine/volumes/volumeobserver.h"
 #include "model/base/text.h"
 #include "model/health/upkeep.h"
 
@@ -58,6 +59,13 @@ Async<QList<Chore>> keepUp(ClusterPointer cluster, std::stop_token stop)
     }
     if (isEtcdSnapshotDue(site->castle, lastEtcdSnapshot(*site), site->now())) {
         note(u"etcd"_s, co_await takeScheduledSnapshot(cluster, stop));
+    }
+    if (site->castle.components.backups && !isListClosed(*site)) {
+        const auto refreshed = co_await refreshVolumeList(cluster, stop);
+        note(kVolumeListFile, refreshed.transform([](bool isNew) {
+            return isNew ? Text::tr("%1 lists the volumes that there are now.").arg(kVolumeListFile)
+                         : QString();
+        }));
     }
     const QDateTime now = QDateTime::currentDateTimeUtc(); // which TLS goes by, also in the lab
     for (const QString &path : dueExports(*site, now)) {

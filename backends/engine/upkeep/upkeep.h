@@ -17,8 +17,8 @@ struct Chore
 };
 
 /// Does what is due and changes nothing on the cluster: an etcd snapshot by the castle's schedule,
-/// and the renewal of exported configs. One that fails holds up no other. Errors: as loadAccess;
-/// Cancelled.
+/// the list of volumes, and the renewal of exported configs. One that fails holds up no other.
+/// Errors: as loadAccess; Cancelled.
 [[nodiscard]] Async<QList<Chore>> keepUp(ClusterPointer cluster, std::stop_token stop);
 
 /// Tells Health how those are; reads a few small files.

@@ -50,6 +50,8 @@ public:
     /// As `ha-manager crm-command stop`: from when the manager looks, `stopped` is what is wanted.
     /// Forgotten when it has the VM for stopped already. 0 = the plug is pulled.
     void stop(int vmid, std::chrono::seconds patience);
+    /// Its host is lost: `fence` until that is surely off, then `recovery` while no other takes it.
+    void strand(int vmid, const QString &state) { m_resources[vmid].state = state; }
 
     [[nodiscard]] const QMap<int, HaResource> &resources() const { return m_resources; }
     /// Whether calls that switch the VM go to the manager; an ignored one is like any other VM.

@@ -15,7 +15,6 @@ target_sources(castello_lab_guests PRIVATE
     flux/letsencrypt.cpp
     flux/kustomizecontroller.cpp
     flux/longhorn.cpp
-    flux/longhornvolumes.cpp
     flux/sourcecontroller.cpp
     etcdarchive.cpp
     etcdcalls.cpp
@@ -39,7 +38,11 @@ target_sources(castello_lab_guests PRIVATE
     resources/clusterresources.cpp
     resources/machineresources.cpp
     resources/networkresources.cpp
-    resources/resources.cpp)
+    resources/resources.cpp
+    storage/longhornbackups.cpp
+    storage/longhornreplicas.cpp
+    storage/longhornvolumes.cpp
+    storage/persistentvolumes.cpp)
 target_link_libraries(castello_lab_guests PUBLIC castello_lab_core castello_secrets)
 
 add_subdirectory(face)

@@ -89,7 +89,7 @@ std::vector<Endpoint> openEndpoints(const GuestPark &park)
             const bool isTaken = std::ranges::any_of(open, [&](const Endpoint &other) {
                 return other.address == endpoint.address && other.port == endpoint.port;
             });
-            if (!isTaken) {
+            if (!isTaken && !park.isIsolated(*machine)) {
                 open.push_back(endpoint);
             }
         }

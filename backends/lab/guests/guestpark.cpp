@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/guestpark.h"
 
-#include "backends/lab/guests/flux/longhornvolumes.h"
 #include "backends/lab/guests/guestlogs.h"
 #include "backends/lab/guests/objects/disruptionbudget.h"
+#include "backends/lab/guests/storage/longhornreplicas.h"
+#include "backends/lab/guests/storage/persistentvolumes.h"
 
 #include <QRegularExpression>
 #include <QUrl>
@@ -139,8 +140,10 @@ const CertificateAndKey *GuestPark::trustd(const ClusterIdentity &identity) cons
 void GuestPark::bootstrap(TalosMachine &machine)
 {
     const MachineConfig &config = *machine.disk().config;
-    m_clusters.push_back(std::make_unique<TalosCluster>(
-        TalosCluster {config.identity, {}, KubernetesCluster(config.podNetwork)}));
+    m_clusters.push_back(std::make_unique<TalosCluster>(TalosCluster {.identity = config.identity,
+        .etcd = {},
+        .kubernetes = KubernetesCluster(config.podNetwork),
+        .objects = ObjectStore(m_bootstrapCount)}));
     ++m_bootstrapCount;
     joinEtcd(machine, *m_clusters.back());
 }
@@ -201,7 +204,7 @@ void GuestPark::settle()
             cluster->flux.isGitAway = mishaps.hits(Mishap::GitAway);
             cluster->flux.tick(cluster->objects, git, now(), labelled);
             cluster->certificates.tick(cluster->objects, letsEncrypt, now(), mishaps);
-            keepLonghornVolumes(cluster->objects, cluster->kubernetes, mishaps, now());
+            settleStorage(*cluster);
             cluster->events.tick(cluster->objects, cluster->kubernetes, now());
         }
     }
@@ -210,6 +213,28 @@ void GuestPark::settle()
     revertFailedBoots();
     updateEndpoints();
     tickLater();
+}
+
+bool GuestPark::isIsolated(const TalosMachine &machine) const
+{
+    return machine.stage() != TalosMachine::Stage::Off
+        && mishaps.hits(Mishap::IsolatedHost, machine.hardware().host);
+}
+
+void GuestPark::settleStorage(TalosCluster &cluster)
+{
+    QStringList running;
+    for (const auto &[vmid, machine] : m_machines) {
+        if (machine->stage() == TalosMachine::Stage::Running
+            && machine->disk().config->identity == cluster.identity) {
+            running.append(machine->hostname());
+        }
+    }
+    bindClaims(cluster.objects, cluster.kubernetes, now());
+    cluster.volumes.tick({cluster.objects, cluster.kubernetes, backups, mishaps, now()}, running);
+    cluster.backups.tick(
+        {cluster.objects, cluster.kubernetes, backups, mishaps, now()}, cluster.volumes);
+    keepLonghornReplicas(cluster.objects, cluster.kubernetes, cluster.volumes, mishaps, now());
 }
 
 void GuestPark::settleClusters()

@@ -44,6 +44,8 @@ public:
     LetsEncrypt letsEncrypt {};
     /// What was taken out of them to be kept.
     EtcdArchive snapshots {};
+    /// What Longhorn keeps outside of its clusters.
+    BackupStores backups {};
 
     void poweredOn(const GuestHardware &hardware) override;
     void poweredOff(int vmid) override;
@@ -71,6 +73,7 @@ public:
     /// The authority by which a control plane's trustd signs other machines' certificates; null
     /// when none runs.
     [[nodiscard]] const CertificateAndKey *trustd(const ClusterIdentity &identity) const;
+    [[nodiscard]] bool isIsolated(const TalosMachine &machine) const;
     /// How often a cluster was begun. More than one in a deploy is a mistake of the client.
     [[nodiscard]] int bootstrapCount() const { return m_bootstrapCount; }
 
@@ -88,6 +91,7 @@ private:
     void settle();
     void tickLater();
     void settleClusters();
+    void settleStorage(TalosCluster &cluster);
     void finishInstallations();
     void finishResets();
     void revertFailedBoots();

@@ -111,7 +111,7 @@ void KubernetesCluster::tick(Scheduler::Time now, const Mishaps &mishaps)
             object.diskPressureSince = now;
             object.resourceVersion = nextVersion();
         }
-        if (!isAlive && now - object.readySince >= kToleration) {
+        if (object.isOutOfService || (!isAlive && now - object.readySince >= kToleration)) {
             replacePods([&object](const Pod &pod) {
                 return pod.owner == Pod::Owner::ReplicaSet
                     && pod.kubernetesNode == object.info.name;
@@ -134,7 +134,7 @@ void KubernetesCluster::tickPods(const Mishaps &mishaps)
         pod.isNoisy = mishaps.hits(Mishap::NoisyLog, pod.image);
         const bool mayRun = pod.app == u"kube-apiserver" ? ready.value(pod.kubernetesNode)
                                                          : ready.contains(pod.kubernetesNode);
-        if (pod.isReady != (pod.failure == Pod::Failure::None && mayRun)) {
+        if (pod.isReady != (pod.failure == Pod::Failure::None && mayRun && hasVolumes(pod))) {
             pod.isReady = !pod.isReady;
             pod.readySince = m_now;
             pod.resourceVersion = nextVersion();
@@ -184,13 +184,18 @@ void KubernetesCluster::placePods()
     const bool hasWorkers = std::ranges::any_of(
         m_members, [](const KubernetesNode &it) { return !it.info.isControlPlane; });
     for (Pod &pod : m_pods) {
-        if (!pod.kubernetesNode.isEmpty()) {
+        const auto isUnbound = [&](const QString &claim) {
+            return m_claims && !m_claims->contains(pod.space + u'/' + claim);
+        };
+        if (!pod.kubernetesNode.isEmpty()
+            || std::ranges::any_of(std::as_const(pod.claims), isUnbound)) {
             continue;
         }
         const KubernetesNode *best = nullptr;
         qsizetype fewest = 0;
         for (const KubernetesNode &object : std::as_const(m_members)) {
             if (object.ready != KubernetesNode::Ready::Yes || object.isUnschedulable
+                || object.isOutOfService
                 || (object.info.isControlPlane && hasWorkers && pod.app != kDns)) {
                 continue;
             }
@@ -218,6 +223,35 @@ bool KubernetesCluster::setUnschedulable(const QString &name, bool isUnschedulab
         object->resourceVersion = nextVersion();
     }
     return object;
+}
+
+void KubernetesCluster::setOutOfService(const QString &name, bool isOutOfService)
+{
+    if (KubernetesNode *object = find(name); object && object->isOutOfService != isOutOfService) {
+        object->isOutOfService = isOutOfService;
+        object->resourceVersion = nextVersion();
+    }
+}
+
+QStringList KubernetesCluster::usersOf(const QString &claim) const
+{
+    const QString space = claim.section(u'/', 0, 0);
+    const QString name = claim.section(u'/', 1);
+    QStringList machines;
+    for (const Pod &pod : m_pods) {
+        if (pod.space == space && pod.claims.contains(name) && !pod.kubernetesNode.isEmpty()) {
+            machines.append(pod.kubernetesNode);
+        }
+    }
+    return machines;
+}
+
+bool KubernetesCluster::hasVolumes(const Pod &pod) const
+{
+    return !m_claims || std::ranges::all_of(pod.claims, [&](const QString &claim) {
+        return !pod.kubernetesNode.isEmpty()
+            && m_claims->value(pod.space + u'/' + claim).attachedTo == pod.kubernetesNode;
+    });
 }
 
 bool KubernetesCluster::annotate(const QString &name, const QString &key, const QString &value)

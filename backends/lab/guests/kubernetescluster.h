@@ -36,6 +36,7 @@ struct KubernetesNode
     QString uid;
     quint64 resourceVersion = 0;
     bool isUnschedulable = false;
+    bool isOutOfService = false; ///< by its taint
     QMap<QString, QString> annotations;
     Ready ready = Ready::No;
     Scheduler::Time created {};
@@ -76,6 +77,12 @@ struct Pod : PodTemplate
     Scheduler::Time readySince {}; ///< when isReady last changed
 };
 
+/// A claim that is bound, as pods meet it.
+struct BoundClaim
+{
+    QString attachedTo; ///< the machine that has its volume; may be empty
+};
+
 /// What a cluster's etcd holds for Kubernetes: its nodes and pods.
 class KubernetesCluster
 {
@@ -96,6 +103,17 @@ public:
     /// there is only one meanwhile. Returns how many of its pods do not fail.
     int keepReplicas(const PodTemplate &wanted, int replicas);
     bool setUnschedulable(const QString &name, bool isUnschedulable);
+    void setOutOfService(const QString &name, bool isOutOfService);
+    /// By `NAMESPACE/NAME`. A pod is placed once its claims are bound, and ready once their volumes
+    /// are attached there. Nothing = the cluster has no storage, and claims are not played.
+    void setClaims(std::optional<QMap<QString, BoundClaim>> claims)
+    {
+        m_claims = std::move(claims);
+    }
+    /// The machines of the pods that have it.
+    [[nodiscard]] QStringList usersOf(const QString &claim) const;
+    /// Whether its volumes are where it is.
+    [[nodiscard]] bool hasVolumes(const Pod &pod) const;
     /// An empty value takes the annotation away. False when there is no such object.
     bool annotate(const QString &name, const QString &key, const QString &value);
     /// Removes the object and its pods. False when there is none.
@@ -128,6 +146,7 @@ private:
     quint64 m_lastRemoval = 0;
     Scheduler::Time m_now {};
     PodNetwork m_network;
+    std::optional<QMap<QString, BoundClaim>> m_claims;
 };
 
 } // namespace castello::lab

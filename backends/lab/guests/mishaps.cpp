@@ -21,6 +21,10 @@ const QMap<QString, Mishap> &Mishaps::names()
         {u"failing-release"_s, Mishap::FailingRelease},
         {u"panicking-release"_s, Mishap::PanickingRelease},
         {u"stuck-rebuild"_s, Mishap::StuckRebuild},
+        {u"backup-target-away"_s, Mishap::BackupTargetAway},
+        {u"backup-target-full"_s, Mishap::BackupTargetFull},
+        {u"backup-target-slow"_s, Mishap::BackupTargetSlow},
+        {u"isolated-host"_s, Mishap::IsolatedHost},
         {u"expired-certificate"_s, Mishap::ExpiredCertificate}};
     return all;
 }

@@ -21,6 +21,10 @@ enum class Mishap {
     FailingRelease, ///< of Talos: its machined fails, and takes the machine back to the other slot
     PanickingRelease, ///< of Talos: its kernel does, and the machine starts again for ever
     StuckRebuild, ///< a volume that is degraded stays so
+    BackupTargetAway,
+    BackupTargetFull,
+    BackupTargetSlow, ///< a twentieth of its speed
+    IsolatedHost, ///< its machines run and write on, and nobody reaches them
 };
 
 /// Those that are on.

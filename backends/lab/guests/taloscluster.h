@@ -9,6 +9,7 @@
 #include "backends/lab/guests/kubernetescluster.h"
 #include "backends/lab/guests/objects/eventrecorder.h"
 #include "backends/lab/guests/objects/workloadcontrollers.h"
+#include "backends/lab/guests/storage/longhornbackups.h"
 
 namespace castello::lab {
 
@@ -21,11 +22,13 @@ struct TalosCluster
     /// Some API server runs and etcd answers it.
     bool isServing = false;
     int vipHolder = 0; ///< VMID; 0 = nobody holds the address
-    ObjectStore objects {}; ///< everything that is kept as it is written
+    ObjectStore objects = ObjectStore(); ///< everything that is kept as it is written
     WorkloadControllers workloads {};
     FluxControllers flux {};
     CertManager certificates {};
     EventRecorder events {};
+    LonghornVolumes volumes {};
+    LonghornBackups backups {};
 };
 
 } // namespace castello::lab

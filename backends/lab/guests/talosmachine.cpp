@@ -209,7 +209,8 @@ void TalosMachine::tickEtcd(GuestPark &park)
     // The others, and its certificate, know it by the address that it joined with.
     const EtcdMember *member = etcd.find(m_disk.etcdMember);
     const bool isKnown = member != nullptr && address() == member->address;
-    const bool isUp = m_session && m_session->etcd.update(canRun && isKnown, now);
+    const bool isUp
+        = m_session && m_session->etcd.update(canRun && isKnown && !park.isIsolated(*this), now);
     etcd.setUp(m_disk.etcdMember, isUp, now);
 }
 
@@ -241,7 +242,8 @@ void TalosMachine::tickKubelet(GuestPark &park)
     }
     MachineSession &s = *m_session;
     TalosCluster *known = cluster(park);
-    const bool reachesApi = known && known->isServing && s.kubelet.isOn() && !s.resetOrder;
+    const bool reachesApi
+        = known && known->isServing && s.kubelet.isOn() && !s.resetOrder && !park.isIsolated(*this);
     if (s.registration.update(reachesApi, park.now()) && !s.isRegistered) {
         known->kubernetes.registerNode(kubernetesNodeInfo(), park.now());
         s.isRegistered = true;

@@ -41,7 +41,7 @@ QJsonArray gaugesOf(
                            members.size()),
         gaugeJson(u"machines"_s, up.size(), cluster.kubernetes.members().size())};
     if (const QStringList holders = longhornMachines(cluster.objects).mid(0, 3);
-        !holders.isEmpty()) { // as keepLonghornVolumes
+        !holders.isEmpty()) { // as keepLonghornReplicas
         gauges << gaugeJson(u"longhorn"_s,
             std::ranges::count_if(holders, [&up](const QString &it) { return up.contains(it); }),
             holders.size());

@@ -23,6 +23,8 @@ Chart chartOf(const Castle &castle, Product product)
         {Product::Monitoring,
             {u"kube-prometheus-stack"_s,
                 u"oci://ghcr.io/prometheus-community/charts/kube-prometheus-stack"_s}},
+        {Product::SnapshotController,
+            {u"snapshot-controller"_s, u"https://piraeus.io/helm-charts"_s}},
         {Product::GatewayApi,
             {u"gateway-api"_s, u"https://github.com/kubernetes-sigs/gateway-api"_s}},
     };

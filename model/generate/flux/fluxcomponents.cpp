@@ -3,6 +3,7 @@
 #include "model/generate/flux/fluxcomponents.h"
 
 #include "model/generate/cilium.h"
+#include "model/generate/flux/backupcomponents.h"
 #include "model/generate/flux/fluxobjects.h"
 #include "model/generate/flux/ingresscomponents.h"
 #include "model/generate/flux/observability.h"
@@ -59,6 +60,9 @@ FluxComponent longhornComponent(const Castle &castle)
                  u"storageMinimalAvailablePercentage"_s}) {
             values = *withYamlValue(values, {u"defaultSettings"_s, percentage}, 10);
         }
+    }
+    if (castle.components.backups) {
+        values = withBackupTarget(values, *castle.components.backups);
     }
     FluxComponent component = componentOfChart(u"longhorn"_s,
         chartOf(castle, Product::Longhorn),
@@ -165,7 +169,8 @@ QStringList componentNamespaces(const Castle &castle)
     const QMap<QString, bool> all {
         {u"cert-manager"_s, isUsed(castle, Product::CertManager)},
         {u"kube-system"_s,
-            isUsed(castle, Product::Cilium) || isUsed(castle, Product::MetricsServer)},
+            isUsed(castle, Product::Cilium) || isUsed(castle, Product::MetricsServer)
+                || isUsed(castle, Product::SnapshotController)},
         {u"longhorn-system"_s, isUsed(castle, Product::Longhorn)},
         {u"metallb-system"_s, isUsed(castle, Product::MetalLb)},
         {u"monitoring"_s, isUsed(castle, Product::Monitoring)},
@@ -183,6 +188,7 @@ Result<QList<FluxComponent>> fluxComponents(const Castle &castle)
             return withoutVersion(u"Longhorn"_s, u"versions.longhorn"_s);
         }
         components.append(longhornComponent(castle));
+        components += wanted.backups ? backupComponents(castle) : QList<FluxComponent>();
     }
     QStringList loadBalancer;
     if (isUsed(castle, Product::Cilium)) {

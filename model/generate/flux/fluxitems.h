@@ -28,6 +28,8 @@ inline constexpr std::array kFluxItems {
     FluxItem {QLatin1StringView("metrics-server"), QLatin1StringView("components.metricsServer")},
     FluxItem {QLatin1StringView("monitoring"), QLatin1StringView("components.monitoring")},
     FluxItem {QLatin1StringView("alerts"), QLatin1StringView("components.alerts")},
+    FluxItem {QLatin1StringView("backups"), QLatin1StringView("components.backups")},
+    FluxItem {QLatin1StringView("snapshot-controller"), QLatin1StringView("components.backups")},
 };
 
 /// Of a Kustomization: `infra-longhorn` → `components.longhorn`, `app-blog` → `apps.blog`. What is

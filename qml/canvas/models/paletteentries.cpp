@@ -117,6 +117,13 @@ QList<PaletteEntry> paletteEntries()
             Text::tr("Alerts"),
             Text::tr("Sends Flux failures to a chat or a webhook."),
             kService},
+        {PaletteKind::Backups,
+            u"backups"_s,
+            u"backups"_s,
+            Text::tr("Backups"),
+            Text::tr(
+                "Copies of the volumes on a NAS or in a bucket: the castle rises with its data."),
+            kService},
     };
 }
 

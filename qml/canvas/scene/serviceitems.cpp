@@ -117,12 +117,21 @@ Chain storageChain(const Castle &castle)
     const QString replicas
         = Text::tr("%Ln replica(s)", nullptr, castle.components.longhorn->replicas);
     const QString places = Text::tr("%Ln machine(s)", nullptr, int(machines.size()));
-    return {{service(u"components.longhorn"_s,
-                ItemKind::Longhorn,
-                u"storage"_s,
-                u"Longhorn"_s,
-                {replicas, places})},
+    Chain chain {{service(u"components.longhorn"_s,
+                     ItemKind::Longhorn,
+                     u"storage"_s,
+                     u"Longhorn"_s,
+                     {replicas, places})},
         firstNetwork(machines)};
+    if (const auto &backups = castle.components.backups) {
+        chain.items.append(service(u"components.backups"_s,
+            ItemKind::Backups,
+            u"backups"_s,
+            Text::tr("Backups"),
+            {(backups->isBucket() ? u"S3 · "_s : u"NFS · "_s)
+                + backups->target.section(u'/', 2, 2).section(u'@', 0, 0).section(u':', 0, 0)}));
+    }
+    return chain;
 }
 
 /// `ssh://git@github.com/tazlab/tazlab-k8s` → `tazlab-k8s`.

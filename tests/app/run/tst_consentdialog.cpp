@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/consentdialog.h"
+#include "model/plan/plandraft.h"
+#include "tests/support/says.h"
 
+#include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -35,6 +38,7 @@ private Q_SLOTS:
     void destroyWantsTheName();
     void inTheLabNothingIsTyped();
     void everyLossCanBeRead();
+    void tellsWhatBecomesOfEachVolume();
     void manyLossesLeaveTheButtonsInSight();
     void replacingWantsTheNameToo();
     void worksByKeyboard();
@@ -102,6 +106,25 @@ void TestConsentDialog::everyLossCanBeRead()
     const QRect last = losses->visualItemRect(losses->item(losses->count() - 1));
     QVERIFY2(losses->viewport()->rect().contains(last),
         qPrintable(u"%1 of %2"_s.arg(last.bottom()).arg(losses->viewport()->height())));
+}
+
+void TestConsentDialog::tellsWhatBecomesOfEachVolume()
+{
+    Plan plan = planWith(Plan::Purpose::Destroy, Action::Delete);
+    plan.steps.append(makeStep(StepKind::BackUpVolumes, plan.castleName));
+    plan.volumes
+        = QList<VolumeChange>(40, {u"shop/data"_s, qint64(2) << 30, VolumeChange::Fate::BackedUp});
+    ConsentDialog dialog(plan, Castle(), Place::Providers, 1);
+    QVERIFY(dialog.sizeHint().height() <= dialog.screen()->availableGeometry().height());
+    const auto *volumes = dialog.findChild<QListWidget *>(u"consentVolumes"_s);
+    CASTELLO_SAYS(volumes->item(39)->text(), u"shop/data: 2GiB, is backed up");
+
+    auto *waiver = dialog.findChild<QCheckBox *>(u"consentWithoutData"_s);
+    waiver->click();
+    CASTELLO_SAYS(volumes->item(39)->text(), u"is lost");
+    QCOMPARE(dialog.plan().steps.size(), 1);
+    waiver->click();
+    QVERIFY(dialog.plan() == plan);
 }
 
 void TestConsentDialog::manyLossesLeaveTheButtonsInSight()

@@ -4,6 +4,8 @@
 #include "app/panels/living/livingtable.h"
 #include "app/panels/living/logview.h"
 #include "app/window/workbench.h"
+#include "backends/lab/client/labpaths.h"
+#include "tests/backends/git/person.h"
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
@@ -99,7 +101,9 @@ private Q_SLOTS:
         m_stage.emplace();
         m_file = m_stage->open(test::sampleCastleText()
                                    .replace("count: 3", "count: 1")
-                                   .replace("replicas: 3", "replicas: 1")
+                                   .replace("replicas: 3}",
+                                       "replicas: 1}\n  backups: {target: 'nfs://nas.lan:/castle', "
+                                       "schedule: '*/2 * * * *', retain: 100}")
             + "apps: {blog: {image: ghcr.io/tazlab/blog:1.4}}\n");
         workspace().run.setSpeed(60);
         runToItsEnd(Plan::Purpose::Deploy);
@@ -214,6 +218,25 @@ private Q_SLOTS:
         find<QMessageBox>("leaveOperationQuestion")->reject();
         QTRY_COMPARE_WITH_TIMEOUT(
             message("operationMessage"), u"tazlab: Done: Restart worker-1"_s, kLong);
+    }
+
+    void takesAVolumeBack()
+    {
+        const QString remote = workspace().session.castle().gitops.workloads->remote;
+        test::Person(labRepositoryPath(labFolder() + u"/git"_s, remote))
+            .change({{u"apps/tazlab/shop.yaml"_s,
+                         test::contentOf(test::sourcePath(u"tests/data/shop.yaml"_s))},
+                {u"apps/tazlab/kustomization.yaml"_s, "resources: [shop.yaml]\n"}});
+        const QString volume = u"volume/shop/data"_s;
+        QTRY_VERIFY_WITH_TIMEOUT(item(volume).words.contains(u"backed up"), kLong);
+        QVERIFY(!command("cluster.restore")->isEnabled());
+        monitor().setSubject(volume);
+        command("cluster.restore")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(find<QInputDialog>("backupQuestion"), kLong);
+        find<QInputDialog>("backupQuestion")->accept();
+        agree("performOperation", u"no longer sees what was written since"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            message("operationMessage").startsWith(u"tazlab: Done: Take shop/data back"), kLong);
     }
 
     void remembersOverARestartOfItsOwn()

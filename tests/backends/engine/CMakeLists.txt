@@ -32,6 +32,8 @@ castello_add_test(tst_offline LINK castello_test_castlestage)
 castello_add_test(tst_talosways LINK castello_test_castlestage)
 castello_add_test(tst_upgrades LINK castello_test_castlestage)
 castello_add_test(tst_upkeep LINK castello_test_castlestage)
+castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_test_schema)
+castello_add_test(volumes/tst_volumeoperations LINK castello_test_castlestage)
 
 castello_add_test(etcd/tst_etcdbackups LINK castello_engine)
 castello_add_test(health/tst_healthrecords LINK castello_engine)

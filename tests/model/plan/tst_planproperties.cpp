@@ -116,6 +116,11 @@ public:
             break;
         case StepKind::RemoveLonghorn:
         case StepKind::KeepCertificates:
+        case StepKind::BackUpVolumes:
+        case StepKind::ReserveVolumes:
+        case StepKind::AwaitBackupTarget:
+        case StepKind::RestoreVolume:
+        case StepKind::ListVolumes:
             RC_ASSERT(world.isKubernetesReachable);
             break;
         case StepKind::CordonAndDrain:

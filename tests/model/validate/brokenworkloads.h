@@ -90,6 +90,38 @@ void addBrokenWorkloads(const auto &row)
         u"alerts-credentials"_s,
         u"components.alerts = {provider: generic, credentials: age-operator}"_s,
         u"components.alerts.credentials"_s);
+    row("a bucket without its region",
+        u"backups-form"_s,
+        u"components.backups = {target: 's3://backups/castle/'}"_s,
+        u"components.backups.target"_s);
+    row("a bucket with its keys",
+        u"backups-form"_s,
+        u"components.backups = {target: 's3://id:hunter2@backups/'}"_s,
+        u"components.backups.target"_s);
+    row("a share with an endpoint",
+        u"backups-form"_s,
+        u"components.backups = {target: 'nfs://nas:/a', endpoint: 'https://s3.lan'}"_s,
+        u"components.backups.endpoint"_s);
+    row("a share on one of the machines",
+        u"backups-form"_s,
+        u"components.backups = {target: 'nfs://192.168.1.155:/a'}"_s,
+        u"components.backups.target"_s);
+    row("backups with another secret",
+        u"backups-form"_s,
+        u"components.backups = {target: 's3://a@b/', credentials: age-operator}"_s,
+        u"components.backups.credentials"_s);
+    row("backups at no hour",
+        u"backups-form"_s,
+        u"components.backups = {target: 'nfs://nas:/a', schedule: '0 24 * * *'}"_s,
+        u"components.backups.schedule"_s);
+    row("the example of a target",
+        u"backups-example"_s,
+        u"components.backups = {target: 'nfs://nas.example.com:/a'}"_s,
+        u"components.backups.target"_s);
+    row("backups without Longhorn",
+        u"backups-longhorn"_s,
+        u"components = {backups: {target: 'nfs://nas:/a'}}"_s,
+        u"components.backups"_s);
     row("monitoring without room",
         u"monitoring-storage"_s,
         u"components.monitoring = {storage: 100MiB}"_s,

@@ -116,11 +116,17 @@ void cutOffHost(World &world, const QString &host, std::chrono::seconds duration
 void fenceHost(World &world, const QString &host, const QString &refuge)
 {
     cutOffHost(world, host, 0s);
+    for (const auto &[vmid, vm] : world.vms) {
+        if (refuge.isEmpty() && vm.host == host && world.ha.manages(vmid)) {
+            world.ha.strand(vmid, u"fence"_s);
+        }
+    }
     world.scheduler.after(kWatchdog, [&world, host] { loseHost(world, host, 0s); });
     world.scheduler.after(kRecovery, [&world, host, refuge] {
         for (const auto &[vmid, vm] : world.vms) {
             if (vm.host == host && world.ha.manages(vmid)) {
-                stealVm(world, vmid, refuge);
+                refuge.isEmpty() ? world.ha.strand(vmid, u"recovery"_s)
+                                 : (void)stealVm(world, vmid, refuge);
             }
         }
         world.ha.wake(); // and starts them there

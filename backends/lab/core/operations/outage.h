@@ -21,7 +21,7 @@ void cutOffHost(World &world, const QString &host, std::chrono::seconds duration
 
 /// A host is cut off that has VMs under HA: within a minute its watchdog resets it, and after two
 /// those VMs start on `refuge`, where only what is on shared storages is found. It does not come
-/// back, nor do the others on it.
+/// back, nor do the others on it. Without a refuge they wait in the state `recovery`.
 void fenceHost(World &world, const QString &host, const QString &refuge);
 
 } // namespace castello::lab

@@ -3,8 +3,8 @@
 #include "backends/lab/guests/face/kubeletapi.h"
 
 #include "backends/lab/guests/face/kubernetesapi.h"
-#include "backends/lab/guests/flux/longhornvolumes.h"
 #include "backends/lab/guests/guestlogs.h"
+#include "backends/lab/guests/storage/longhornvolumes.h"
 
 #include <QJsonArray>
 

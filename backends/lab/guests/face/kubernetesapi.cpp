@@ -202,6 +202,13 @@ HttpResponse ResourceCall::patchNode(const QString &name)
         (void)m_cluster.annotate(name, key, annotations[key].toString());
     }
     const QJsonObject spec = patch[u"spec"].toObject();
+    if (spec.contains(u"taints")) { // of which this one is played
+        m_cluster.setOutOfService(name,
+            std::ranges::any_of(
+                spec[u"taints"].toArray().toVariantList(), [](const QVariant &taint) {
+                    return taint.toMap()[u"key"_s] == u"node.kubernetes.io/out-of-service"_s;
+                }));
+    }
     if (spec.contains(u"unschedulable")) {
         (void)m_cluster.setUnschedulable(name, spec[u"unschedulable"].toBool());
     }

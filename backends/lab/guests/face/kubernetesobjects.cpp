@@ -89,6 +89,9 @@ QJsonArray taintsOf(const KubernetesNode &object)
     if (object.isUnschedulable) {
         add(u"node.kubernetes.io/unschedulable"_s, u"NoSchedule"_s);
     }
+    if (object.isOutOfService) {
+        add(u"node.kubernetes.io/out-of-service"_s, u"NoExecute"_s);
+    }
     if (object.ready == KubernetesNode::Ready::No) {
         add(u"node.kubernetes.io/not-ready"_s, u"NoSchedule"_s);
     } else if (object.ready == KubernetesNode::Ready::Unknown) {
@@ -211,6 +214,14 @@ QJsonObject toJson(const Pod &pod, const KubernetesCluster &cluster)
     }
     const QJsonArray containers {container};
     QJsonObject spec {{u"containers"_s, containers}};
+    QJsonArray volumes;
+    for (const QString &claim : pod.claims) {
+        volumes.append(QJsonObject {{u"name"_s, claim},
+            {u"persistentVolumeClaim"_s, QJsonObject {{u"claimName"_s, claim}}}});
+    }
+    if (!volumes.isEmpty()) {
+        spec[u"volumes"] = volumes;
+    }
     const bool isPlaced = !pod.kubernetesNode.isEmpty();
     QJsonObject status = withCondition(
         {{u"phase"_s,

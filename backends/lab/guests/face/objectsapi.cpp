@@ -4,6 +4,7 @@
 
 #include "backends/lab/guests/face/kubernetesapi.h"
 #include "backends/lab/guests/face/kubernetesobjects.h"
+#include "backends/lab/guests/storage/longhornbackups.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
@@ -95,6 +96,12 @@ HttpResponse apply(const HttpRequest &request,
         return *refusal;
     }
     const bool isNew = objects.find(key) == nullptr;
+    if (const QString refusal = isNew ? longhornRefusal(objects, fields) : QString();
+        !refusal.isEmpty()) {
+        return kubernetesStatus(400,
+            u"BadRequest"_s,
+            u"admission webhook \"validator.longhorn.io\" denied the request: "_s + refusal);
+    }
     const bool isForced = query.queryItemValue(u"force"_s) == u"true";
     ObjectStore copy; // of which nothing is kept
     const bool isTrial = query.queryItemValue(u"dryRun"_s) == u"All";

@@ -3,6 +3,7 @@
 #include "backends/lab/guests/flux/longhorn.h"
 
 #include "backends/lab/guests/flux/charts.h"
+#include "backends/lab/guests/objects/conditions.h"
 
 namespace castello::lab {
 
@@ -45,6 +46,18 @@ bool hasDisk(const QJsonObject &object)
 
 void setLonghornUp(ObjectStore &objects, const QJsonObject &values, Scheduler::Time now)
 {
+    // Source: CreateOrUpdateDefaultBackupTarget there; what the chart does not name stays.
+    const ObjectKey target {kLonghorn, u"BackupTarget"_s, kLonghornSystem, u"default"_s};
+    QJsonObject spec
+        = objects.find(target) ? objects.find(target)->value(u"spec").toObject() : QJsonObject();
+    const QJsonValue store = values["defaultBackupStore"_L1];
+    spec[u"backupTargetURL"]
+        = store[u"backupTarget"].toString(spec.value(u"backupTargetURL").toString());
+    spec[u"credentialSecret"] = store[u"backupTargetCredentialSecret"].toString(
+        spec.value(u"credentialSecret").toString());
+    spec[u"syncRequestedAt"] = timeText(now);
+    (void)objects.apply(objectOf(target, {{u"spec"_s, spec}}), u"longhorn-manager"_s, true, now);
+
     const QJsonObject wanted = values["defaultSettings"_L1].toObject();
     for (const Setting &setting : settings()) {
         const bool isOn = wanted[setting.value].toBool();

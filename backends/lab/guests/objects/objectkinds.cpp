@@ -16,6 +16,7 @@ const QList<ObjectKind> &builtInKinds()
         {u"v1"_s, u"ConfigMap"_s, u"configmaps"_s},
         {u"v1"_s, u"Event"_s, u"events"_s},
         {u"v1"_s, u"Namespace"_s, u"namespaces"_s, false},
+        {u"v1"_s, u"PersistentVolume"_s, u"persistentvolumes"_s, false},
         {u"v1"_s, u"PersistentVolumeClaim"_s, u"persistentvolumeclaims"_s},
         {u"v1"_s, u"ResourceQuota"_s, u"resourcequotas"_s},
         {u"v1"_s, u"Secret"_s, u"secrets"_s},

@@ -16,7 +16,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kDefinitions = u"CustomResourceDefinition"_s;
-const QString kFinalizer = u"finalizers.fluxcd.io"_s;
 
 bool isHeld(const QJsonObject &object)
 {
@@ -49,12 +48,26 @@ ObjectKey keyOf(const QJsonObject &object)
         meta["name"_L1].toString()};
 }
 
+QJsonObject objectOf(const ObjectKey &key, QJsonObject fields)
+{
+    QJsonObject meta = fields.value("metadata"_L1).toObject();
+    meta.insert("name"_L1, key.name);
+    if (!key.space.isEmpty()) {
+        meta.insert("namespace"_L1, key.space);
+    }
+    fields.insert("apiVersion"_L1, key.apiVersion);
+    fields.insert("kind"_L1, key.kind);
+    fields.insert("metadata"_L1, meta);
+    return fields;
+}
+
 bool isEnding(const QJsonObject &object)
 {
     return object["metadata"_L1].toObject().contains("deletionTimestamp"_L1);
 }
 
-ObjectStore::ObjectStore()
+ObjectStore::ObjectStore(int life)
+    : m_life(life)
 {
     for (const QString &name :
         {u"default"_s, u"kube-node-lease"_s, u"kube-public"_s, u"kube-system"_s}) {
@@ -132,7 +145,8 @@ std::expected<QJsonObject, QString> ObjectStore::apply(
     if (stored.json.isEmpty()) {
         QJsonObject meta = (*applied)["metadata"_L1].toObject();
         meta["uid"_L1] = QUuid::createUuidV5(QUuid(),
-            key.apiVersion + key.kind + key.space + key.name + QString::number(m_resourceVersion))
+            key.apiVersion + key.kind + key.space + key.name
+                + u"%1/%2"_s.arg(m_resourceVersion).arg(m_life))
                              .toString(QUuid::WithoutBraces);
         meta["creationTimestamp"_L1] = timeText(now);
         (*applied)["metadata"_L1] = meta;
@@ -202,13 +216,12 @@ bool ObjectStore::remove(const ObjectKey &key)
     return true;
 }
 
-void ObjectStore::hold(const ObjectKey &key)
+void ObjectStore::hold(const ObjectKey &key, const QString &finalizer)
 {
     const QJsonObject *object = find(key);
     if (object != nullptr && !isHeld(*object) && !isEnding(*object)) {
         patch(key,
-            QJsonObject {
-                {u"metadata"_s, QJsonObject {{u"finalizers"_s, QJsonArray {kFinalizer}}}}});
+            QJsonObject {{u"metadata"_s, QJsonObject {{u"finalizers"_s, QJsonArray {finalizer}}}}});
     }
 }
 

@@ -24,6 +24,8 @@ struct ObjectKey
 };
 
 [[nodiscard]] ObjectKey keyOf(const QJsonObject &object);
+/// The inverse, with these fields; `metadata` may be among them.
+[[nodiscard]] QJsonObject objectOf(const ObjectKey &key, QJsonObject fields);
 /// Whether somebody deleted the object, and it is only held.
 [[nodiscard]] bool isEnding(const QJsonObject &object);
 
@@ -33,7 +35,8 @@ class ObjectStore
 {
 public:
     /// With the namespaces that every cluster has.
-    ObjectStore();
+    /// No two of different `life` give the same uid.
+    explicit ObjectStore(int life = 0);
 
     /// The kinds of an API version, those of established definitions included.
     [[nodiscard]] QList<ObjectKind> kinds(const QString &apiVersion) const;
@@ -58,7 +61,8 @@ public:
     bool remove(const ObjectKey &key);
     /// A controller has to clear up after the object before that goes. Source: Kubernetes,
     /// Finalizers; Flux's controllers put theirs on whatever they look after.
-    void hold(const ObjectKey &key);
+    void hold(
+        const ObjectKey &key, const QString &finalizer = QStringLiteral("finalizers.fluxcd.io"));
     void letGo(const ObjectKey &key);
     /// One manager's fields become another's, as when Flux takes over what was applied by hand.
     void handOver(const ObjectKey &key, const QString &from, const QString &to);
@@ -84,6 +88,7 @@ private:
     QMap<ObjectKey, Stored> m_objects;
     Scheduler::Time m_now {}; ///< as last told
     quint64 m_resourceVersion = 1000;
+    int m_life = 0;
     QMap<QString, quint64> m_lastRemovals; ///< by kind
 };
 

@@ -81,7 +81,13 @@ void WorkloadControllers::tick(ObjectStore &objects,
                                                                       : Pod::Failure::None;
         const int wanted = deployment["spec"_L1]["replicas"_L1].toInt(1);
         const int well = kubernetes.keepReplicas(pods, wanted);
-        const bool isRunning = rollout.running.update(hasMachine, now) && well == wanted;
+        const bool lacksVolumes
+            = !pods.claims.isEmpty() && std::ranges::any_of(kubernetes.pods(), [&](const Pod &pod) {
+                  return pod.app == pods.app && pod.space == pods.space
+                      && !kubernetes.hasVolumes(pod);
+              });
+        const bool isRunning
+            = rollout.running.update(hasMachine, now) && well == wanted && !lacksVolumes;
         const int available = isRunning ? wanted : 0;
         const QJsonObject status {{u"observedGeneration"_s, generation},
             {u"conditions"_s, deployment["status"_L1]["conditions"_L1]},

@@ -50,6 +50,8 @@ VmSummary toVm(const QString &provider, const QJsonValue &line)
     vm.disk = toMebibytes(line[u"maxdisk"]);
     vm.tags = toTags(line[u"tags"]);
     vm.lock = line[u"lock"].toString();
+    // In `fence` it still waits for that. Source: pve-ha-manager 5.2 PVE::HA::Manager manage.
+    vm.isFenced = line[u"hastate"] == u"recovery"_s;
     vm.isTemplate = isTrue(line[u"template"]);
     return vm;
 }

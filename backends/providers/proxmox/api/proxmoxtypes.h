@@ -96,6 +96,7 @@ struct VmSummary
     bool isPowerKnown = false; ///< not while the VM is new, or its host is down
     QString lock {}; ///< as ObservedVm::lock
     Mebibytes disk {}; ///< the one it boots from
+    bool isFenced = false; ///< as ObservedVm::isFenced
     friend bool operator==(const VmSummary &, const VmSummary &) = default;
 };
 

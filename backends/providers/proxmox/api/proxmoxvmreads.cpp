@@ -85,6 +85,7 @@ ObservedVm unread(const VmSummary &summary, const Error &error)
     ObservedVm vm = asListed(summary);
     vm.tags = summary.tags;
     vm.trouble = error.message;
+    vm.isFenced = summary.isFenced;
     return vm;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/generate/flux/backupcomponents.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/imageupdates.h"
 #include "model/generate/site/generatesites.h"
@@ -39,6 +40,7 @@ private Q_SLOTS:
     void rootDoesNotWaitForItself();
     void limitsReplicasToMachines_data();
     void limitsReplicasToMachines();
+    void givesLonghornItsBackupTarget();
     void decryptsOnlyWithARecipient();
     void listsFluxItselfWhenGiven();
     void hasWhatBootstrapWrites();
@@ -343,6 +345,29 @@ void TestGenerateFlux::limitsReplicasToMachines()
     QTEST(values->find(u"persistence", u"defaultClassReplicaCount")->text(), "replicas");
     QTEST(values->find(u"defaultSettings", u"defaultReplicaCount")->text(), "replicas");
     QCOMPARE(values->find(u"defaultSettings", u"defaultDataPath")->text(), u"/var/mnt/longhorn"_s);
+}
+
+void TestGenerateFlux::givesLonghornItsBackupTarget()
+{
+    Castle castle = CastleBuilder().castle();
+    castle.components.backups = Backups {
+        .target = u"s3://castles@garage/tazlab/"_s, .schedule = u"5 4 * * 0"_s, .retain = 3};
+    const auto text = [&castle](QStringView kind, QStringView name, const QString &path) {
+        const YamlValue object = objectOf(filesOf(castle), kind, name);
+        const YamlValue *value = findYamlValue(object, path.split(u'.'));
+        return value ? value->text() : QString();
+    };
+    const QString store = u"spec.values.defaultBackupStore.backupTarget"_s;
+    QCOMPARE(text(u"HelmRelease", u"longhorn", store), castle.components.backups->target);
+    QVERIFY(!text(u"HelmRelease", u"longhorn", store + u"CredentialSecret"_s).isEmpty());
+    QCOMPARE(text(u"RecurringJob", kBackupJob.toString(), u"spec.cron"_s), u"5 4 * * 0"_s);
+    QCOMPARE(text(u"RecurringJob", kBackupJob.toString(), u"spec.retain"_s), u"3"_s);
+    QCOMPARE(text(u"VolumeSnapshotClass", u"longhorn", u"driver"_s), u"driver.longhorn.io"_s);
+
+    castle.components.backups
+        = Backups {.target = u"nfs://nas.lan:/castle"_s, .hasSnapshotController = false};
+    QCOMPARE(text(u"HelmRelease", u"longhorn", store + u"CredentialSecret"_s), QString());
+    QCOMPARE(text(u"VolumeSnapshotClass", u"longhorn", u"driver"_s), QString());
 }
 
 void TestGenerateFlux::decryptsOnlyWithARecipient()

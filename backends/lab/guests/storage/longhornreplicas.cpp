@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/lab/guests/flux/longhornvolumes.h"
+#include "backends/lab/guests/storage/longhornreplicas.h"
 
 #include "backends/lab/guests/flux/longhorn.h"
 #include "backends/lab/guests/objects/conditions.h"
@@ -15,36 +15,16 @@ namespace {
 
 constexpr qsizetype kReplicas = 3;
 
-ObjectKey longhornKey(const QString &kind, const QString &name)
-{
-    return {u"longhorn.io/v1beta2"_s, kind, u"longhorn-system"_s, name};
-}
-
-bool isReadyThere(const KubernetesCluster &kubernetes, const QString &machine)
-{
-    const KubernetesNode *object = kubernetes.findNode(machine);
-    return object != nullptr && object->ready == KubernetesNode::Ready::Yes;
-}
-
-void keepVolume(ObjectStore &objects,
-    const QJsonObject &claim,
-    const QString &name,
+void keepRobustness(ObjectStore &objects,
+    const ObjectKey &key,
     qsizetype replicas,
     qsizetype alive,
     Scheduler::Time now)
 {
-    const ObjectKey key = longhornKey(u"Volume"_s, name);
-    const auto volume = objects.apply(
-        {{u"apiVersion"_s, key.apiVersion},
-            {u"kind"_s, key.kind},
-            {u"metadata"_s, QJsonObject {{u"name"_s, name}, {u"namespace"_s, key.space}}},
-            {u"spec"_s,
-                QJsonObject {{u"size"_s, QString::number(kVolumeBytes)},
-                    {u"numberOfReplicas"_s, replicas}}}},
-        u"longhorn-manager"_s,
-        true,
-        now);
-    QJsonObject status = volume->value(u"status").toObject();
+    if (objects.find(key)->value(u"spec")[u"numberOfReplicas"].toInt() != replicas) {
+        objects.patch(key, {{u"spec"_s, QJsonObject {{u"numberOfReplicas"_s, replicas}}}});
+    }
+    QJsonObject status = objects.find(key)->value(u"status").toObject();
     const QString robustness = alive == 0 ? u"faulted"_s
         : alive < replicas                ? u"degraded"_s
                                           : u"healthy"_s;
@@ -53,10 +33,7 @@ void keepVolume(ObjectStore &objects,
     }
     status[u"robustness"] = robustness;
     status[u"state"] = alive == 0 ? u"detached"_s : u"attached"_s;
-    status[u"kubernetesStatus"]
-        = QJsonObject {{u"namespace"_s, keyOf(claim).space}, {u"pvcName"_s, keyOf(claim).name}};
     objects.setStatus(key, status);
-    objects.setStatus(keyOf(claim), {{u"phase"_s, u"Bound"_s}});
 }
 
 void keepDisk(ObjectStore &objects,
@@ -85,8 +62,9 @@ void keepDisk(ObjectStore &objects,
 
 } // namespace
 
-void keepLonghornVolumes(ObjectStore &objects,
+void keepLonghornReplicas(ObjectStore &objects,
     const KubernetesCluster &kubernetes,
+    const LonghornVolumes &volumes,
     const Mishaps &mishaps,
     Scheduler::Time now)
 {
@@ -96,10 +74,8 @@ void keepLonghornVolumes(ObjectStore &objects,
     }
     const QStringList holders = machines.mid(0, kReplicas);
     QMap<QString, QJsonObject> replicas;
-    for (const QJsonObject &claim : objects.list(u"v1"_s, u"PersistentVolumeClaim"_s)) {
-        const QString name = u"pvc-"_s + claim[u"metadata"][u"uid"].toString();
-        const bool isLost
-            = mishaps.hits(Mishap::LostReplicas, keyOf(claim).space + u'/' + keyOf(claim).name);
+    for (const auto &[name, data] : volumes.all().asKeyValueRange()) {
+        const bool isLost = data.hasRestoreFailed || mishaps.hits(Mishap::LostReplicas, data.claim);
         const auto alive = std::ranges::count_if(
             holders, [&](const QString &it) { return !isLost && isReadyThere(kubernetes, it); });
         const QJsonObject *volume = objects.find(longhornKey(u"Volume"_s, name));
@@ -111,9 +87,8 @@ void keepLonghornVolumes(ObjectStore &objects,
               });
         const bool isStuck = (isCordoned || mishaps.hits(Mishap::StuckRebuild)) && volume != nullptr
             && (*volume)[u"status"][u"robustness"] == "degraded"_L1;
-        keepVolume(objects,
-            claim,
-            name,
+        keepRobustness(objects,
+            longhornKey(u"Volume"_s, name),
             holders.size(),
             isStuck ? std::min(alive, holders.size() - 1) : alive,
             now);

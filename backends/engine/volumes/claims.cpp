@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/volumes/claims.h"
+
+#include "model/base/text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+const QString kPolicy = u"persistentVolumeReclaimPolicy"_s;
+/// Holds the claim that is to be made anew, so that a run which ends in between loses none.
+const QString kClaimMark = u"castello/claim"_s;
+constexpr auto kClaimPatience = 10min;
+
+QJsonObject markedWith(const QJsonObject &annotations, const QJsonObject &spec)
+{
+    return {{u"metadata"_s, QJsonObject {{u"annotations"_s, annotations}}}, {u"spec"_s, spec}};
+}
+
+/// Without what binds it.
+QJsonObject unbound(const QJsonObject &claim)
+{
+    const QJsonValue metadata = claim[u"metadata"];
+    QJsonObject annotations = metadata[u"annotations"].toObject();
+    for (const QString &key : annotations.keys()) {
+        if (key.section(u'/', 0, 0).endsWith(u".kubernetes.io")) {
+            annotations.remove(key);
+        }
+    }
+    QJsonObject spec = claim[u"spec"].toObject();
+    for (const QStringView key : {u"volumeName", u"dataSource", u"dataSourceRef"}) {
+        spec.remove(key);
+    }
+    return {{u"metadata"_s,
+                QJsonObject {{u"labels"_s, metadata[u"labels"].toObject()},
+                    {u"annotations"_s, annotations},
+                    {u"ownerReferences"_s, metadata[u"ownerReferences"].toArray()}}},
+        {u"spec"_s, spec}};
+}
+
+Async<void> reserve(VolumeAccess access, KeptVolume volume, QJsonObject marks)
+{
+    const KubernetesRef which = persistentVolumeRef(volume.persistentVolume);
+    CASTELLO_CO_TRY(found, access.read(which));
+    if (!found.isEmpty() && found.value(u"spec")[u"csi"][u"volumeHandle"] != volume.volume) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("the PersistentVolume %1 is another volume than that of %2; give the entry "
+                     "another persistentVolume in %3")
+                .arg(volume.persistentVolume, volume.claim, kVolumeListFile));
+    }
+    if (found.value(u"status")[u"phase"]
+        == "Released"_L1) { // its claim was deleted while it waited
+        const QJsonObject free {{u"uid"_s, QJsonValue()}, {u"resourceVersion"_s, QJsonValue()}};
+        co_return co_await access.patch(which, {{u"spec"_s, QJsonObject {{u"claimRef"_s, free}}}});
+    }
+    if (!found.isEmpty()) {
+        co_return {};
+    }
+    QJsonObject spec = volume.persistentVolumeSpec;
+    QJsonObject csi = spec[u"csi"].toObject();
+    csi[u"volumeHandle"] = volume.volume;
+    spec[u"csi"] = csi;
+    // With a uid it would be Released at once.
+    const KubernetesRef claim = claimRef(volume.claim);
+    spec[u"claimRef"] = QJsonObject {{u"apiVersion"_s, claim.apiVersion},
+        {u"kind"_s, claim.kind},
+        {u"namespace"_s, claim.space},
+        {u"name"_s, claim.name}};
+    marks[kRestoringMark] = spec[kPolicy].toString(u"Retain"_s);
+    marks[kBackupMark] = volume.backup;
+    marks[u"pv.kubernetes.io/provisioned-by"]
+        = kLonghornDriver; // else nobody deletes it with its claim
+    spec[kPolicy] = u"Retain"_s;
+    co_return co_await access.create(which, markedWith(marks, spec));
+}
+
+/// Of two that name a claim, either may get it.
+Async<void> dropOtherReservations(VolumeAccess access, KeptVolume volume)
+{
+    CASTELLO_CO_TRY(all, access.list(persistentVolumeRef()));
+    for (const QJsonObject &object : std::as_const(all)) {
+        const QJsonValue claim = object[u"spec"][u"claimRef"];
+        const KubernetesRef which = persistentVolumeRef(refOf(object).name);
+        if (which.name != volume.persistentVolume && claim[u"uid"].toString().isEmpty()
+            && object[u"metadata"][u"annotations"][kBackupMark].isString()
+            && claim[u"namespace"].toString() + u'/' + claim[u"name"].toString() == volume.claim) {
+            const QJsonObject keep {{u"spec"_s, QJsonObject {{kPolicy, u"Retain"_s}}}};
+            CASTELLO_CO_CHECK(access.patch(which, keep));
+            CASTELLO_CO_CHECK(access.remove(which));
+        }
+    }
+    co_return {};
+}
+
+/// A claim goes when its pods have; their successors wait for the next one of its name.
+Async<void> unbind(VolumeAccess access, QString claim, QJsonObject object)
+{
+    if (!object[u"metadata"][u"deletionTimestamp"].isString()) {
+        const QJsonObject keep {{u"spec"_s, QJsonObject {{kPolicy, u"Retain"_s}}}};
+        CASTELLO_CO_CHECK(
+            access.patch(persistentVolumeRef(object[u"spec"][u"volumeName"].toString()), keep));
+        CASTELLO_CO_CHECK(access.remove(claimRef(claim)));
+    }
+    CASTELLO_CO_TRY(pods, access.list({u"v1"_s, u"Pod"_s, claimRef(claim).space}));
+    for (const QJsonObject &pod : std::as_const(pods)) { // those that have ended hold it too
+        const KubernetesRef which {u"v1"_s, u"Pod"_s, refOf(pod).space, refOf(pod).name};
+        if (hasClaim(pod, {claim}) && !pod[u"metadata"][u"deletionTimestamp"].isString()) {
+            CASTELLO_CO_CHECK(access.remove(which));
+        }
+    }
+    co_return {};
+}
+
+Async<void> moveClaim(VolumeAccess access, KeptVolume volume, QJsonObject anew)
+{
+    CASTELLO_CO_CHECK(dropOtherReservations(access, volume));
+    const auto end = access.now() + kClaimPatience;
+    for (int attempt = 0; access.now() < end; ++attempt) {
+        CASTELLO_CO_TRY(claim, access.read(claimRef(volume.claim)));
+        const QString bound = claim.value(u"spec")[u"volumeName"].toString();
+        if (bound == volume.persistentVolume) {
+            co_return {};
+        }
+        if (claim.isEmpty()) {
+            CASTELLO_CO_CHECK(access.create(claimRef(volume.claim), anew));
+        } else if (!bound.isEmpty()) {
+            CASTELLO_CO_CHECK(unbind(access, volume.claim, claim));
+        }
+        access.say(Text::tr("%1 to be bound to the restored volume").arg(volume.claim));
+        CASTELLO_CO_CHECK(access.pause(attempt));
+    }
+    co_return failure(ErrorCode::Timeout,
+        Text::tr("%1 is not bound to the restored volume: a pod that has it does not end. See to "
+                 "that, and restore again")
+            .arg(volume.claim));
+}
+
+} // namespace
+
+Async<void> reserveVolume(VolumeAccess access, KeptVolume volume)
+{
+    return reserve(std::move(access), std::move(volume), {});
+}
+
+Async<void> reserveInstead(VolumeAccess access, KeptVolume volume)
+{
+    CASTELLO_CO_TRY(claim, access.read(claimRef(volume.claim)));
+    QJsonObject marks;
+    if (!claim.isEmpty()) {
+        marks[kClaimMark]
+            = QString::fromUtf8(QJsonDocument(unbound(claim)).toJson(QJsonDocument::Compact));
+    }
+    CASTELLO_CO_CHECK(reserve(access, volume, marks));
+    co_return co_await dropOtherReservations(access, volume);
+}
+
+Async<void> handOverVolume(VolumeAccess access, KeptVolume volume)
+{
+    const KubernetesRef which = persistentVolumeRef(volume.persistentVolume);
+    CASTELLO_CO_TRY(reserved, access.read(which));
+    const QJsonValue marks = reserved.value(u"metadata")[u"annotations"];
+    if (!marks[kRestoringMark].isString()) {
+        co_return {};
+    }
+    if (marks[kClaimMark].isString()) {
+        CASTELLO_CO_CHECK(moveClaim(access,
+            volume,
+            QJsonDocument::fromJson(marks[kClaimMark].toString().toUtf8()).object()));
+    }
+    const QJsonObject done {{kRestoringMark, QJsonValue()},
+        {kClaimMark, QJsonValue()},
+        {kBackupMark, volume.backup},
+        {kBackupTimeMark, volume.backedUpAt.toUTC().toString(Qt::ISODate)}};
+    // One that has lost its claim meanwhile would be deleted.
+    const QJsonObject policy {{kPolicy,
+        reserved[u"status"][u"phase"] == "Released"_L1 ? u"Retain"_s
+                                                       : marks[kRestoringMark].toString()}};
+    co_return co_await access.patch(which, markedWith(done, policy));
+}
+
+} // namespace castello

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/volumes/volumeobserver.h"
+
+#include "backends/engine/files/filewriter.h"
+#include "backends/engine/site.h"
+#include "model/base/text.h"
+
+#include <QDir>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString volumeListPath(const Site &site)
+{
+    return QDir(site.filesFolder).filePath(kVolumeListFile);
+}
+
+/// Without the list.
+Async<ObservedVolumes> askForVolumes(KubernetesObjects objects, std::stop_token stop)
+{
+    const KubernetesRef system {u"v1"_s, u"Namespace"_s, {}, u"kube-system"_s};
+    CASTELLO_CO_TRY(space, objects.read(system, stop));
+    CASTELLO_CO_TRY(persistentVolumes, objects.list(persistentVolumeRef(), stop));
+    CASTELLO_CO_TRY(volumes, objects.list(longhornRef(u"Volume"_s), stop));
+    CASTELLO_CO_TRY(target, objects.read(longhornRef(u"BackupTarget"_s, u"default"_s), stop));
+    if (!space) { // for a moment, in a new cluster
+        co_return failure(ErrorCode::Unreachable,
+            Text::tr("the cluster has no namespace kube-system yet; try again"));
+    }
+    co_return ObservedVolumes {{},
+        space->value(u"metadata")[u"uid"].toString(),
+        livingVolumes(persistentVolumes, volumes),
+        target && !target->value(u"status")[u"available"].toBool()};
+}
+
+Result<ObservedVolumes> withList(ObservedVolumes seen, const Site &site)
+{
+    return loadVolumeList(site).transform([&seen](const VolumeList &list) {
+        seen.list = list;
+        return seen;
+    });
+}
+
+/// A newer backup is no reason to write: a restore looks for the newest.
+QList<KeptVolume> withoutBackups(QList<KeptVolume> volumes)
+{
+    for (KeptVolume &volume : volumes) {
+        volume.backup.clear();
+        volume.backedUpAt = {};
+    }
+    return volumes;
+}
+
+} // namespace
+
+Result<VolumeList> loadVolumeList(const Site &site)
+{
+    const QString path = volumeListPath(site);
+    const QString shown = QDir::toNativeSeparators(path);
+    if (!QFileInfo::exists(path)) {
+        return VolumeList {site.castleId};
+    }
+    const auto text = readIfThere(path);
+    if (!text) {
+        return failure(ErrorCode::PermissionDenied,
+            Text::tr("%1 cannot be read; check its permissions").arg(shown));
+    }
+    auto list = readVolumeList(*text);
+    if (!list) {
+        return std::unexpected(std::move(list).error().within(shown));
+    }
+    if (list->castle != site.castleId) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("%1 lists the volumes of another castle; give each castle a folder of its own")
+                .arg(shown));
+    }
+    return list;
+}
+
+Result<void> saveVolumeList(const Site &site, const VolumeList &list)
+{
+    return writeWhole(volumeListPath(site), writeVolumeList(list));
+}
+
+bool isListClosed(const Site &site)
+{
+    return loadVolumeList(site).value_or(VolumeList()).finalAt.isValid();
+}
+
+Async<ObservedVolumes> lookAtVolumes(VolumeAccess access)
+{
+    const std::function ask = [&access] { return askForVolumes(access.objects, access.stop); };
+    CASTELLO_CO_TRY(seen, steps::persist<ObservedVolumes>(access.cluster, ask, access.stop));
+    co_return withList(seen, *access.cluster->site);
+}
+
+Async<void> observeVolumes(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
+{
+    Result<ObservedVolumes> seen;
+    if (cluster->castle.components.longhorn && world->isKubernetesReachable) {
+        const KubernetesObjects objects = cluster->kubernetes()->objects(); // it has answered
+        seen = co_await askForVolumes(objects, stop);
+        if (!seen) { // one lost answer is no news
+            seen = co_await askForVolumes(objects, stop);
+        }
+    }
+    if (stop.stop_requested()) {
+        co_return failure(ErrorCode::Cancelled, Text::tr("cancelled"));
+    }
+    world->volumes = seen.value_or(ObservedVolumes());
+    const auto list = loadVolumeList(*cluster->site);
+    if (!list && cluster->castle.components.backups) {
+        co_return std::unexpected(list.error());
+    }
+    world->volumes.list = list.value_or(VolumeList());
+    co_return {};
+}
+
+Async<bool> refreshVolumeList(ClusterPointer cluster, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, {}, stop));
+    CASTELLO_CO_TRY(asked, askForVolumes(access.objects, stop));
+    co_return withList(asked, *cluster->site)
+        .and_then([&cluster](const ObservedVolumes &seen) -> Result<bool> {
+            const VolumeList next = seen.nextList();
+            const bool isOfCluster = seen.list.cluster == seen.cluster;
+            const bool isSame = withoutBackups(next.volumes) == withoutBackups(seen.list.volumes)
+                && (isOfCluster || next.volumes.isEmpty());
+            if (isSame || (isOfCluster && seen.list.finalAt.isValid())) {
+                return false;
+            }
+            return saveVolumeList(*cluster->site, next).transform([] { return true; });
+        });
+}
+
+} // namespace castello

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/engine/volumes/volumeaccess.h"
+
+namespace castello {
+
+/// The list beside the castle; an empty one when there is none. Errors: InvalidInput, naming file
+/// and line; PermissionDenied.
+[[nodiscard]] Result<VolumeList> loadVolumeList(const Site &site);
+/// Errors: as writeWhole.
+[[nodiscard]] Result<void> saveVolumeList(const Site &site, const VolumeList &list);
+/// Whether a destroy has written it, and no deploy since.
+[[nodiscard]] bool isListClosed(const Site &site);
+
+/// The cluster's volumes, and the list as it is right after. Errors: as above, and of the API.
+[[nodiscard]] Async<ObservedVolumes> lookAtVolumes(VolumeAccess access);
+
+/// For a plan: asks once, and a cluster that does not answer is no error. Errors: as
+/// loadVolumeList, where the castle has backups; Cancelled.
+[[nodiscard]] Async<void> observeVolumes(
+    ClusterPointer cluster, ObservedWorld *world, std::stop_token stop);
+
+/// Brings claims that came or went into the list, so that a cluster that is lost can rise too.
+/// False when it had them, or a destroy has closed it. Asks once. Errors: as lookAtVolumes and
+/// saveVolumeList.
+[[nodiscard]] Async<bool> refreshVolumeList(ClusterPointer cluster, std::stop_token stop);
+
+} // namespace castello

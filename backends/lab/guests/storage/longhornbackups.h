@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/lab/guests/storage/longhornvolumes.h"
+
+namespace castello::lab {
+
+/// Longhorn's backup target, snapshots, backups and recurring jobs, of whose cron lines minute and
+/// hour are played. What a target holds becomes known in stages, as there. Source:
+/// longhorn-manager 1.12.1, the controllers of those kinds, and app/recurringjob.
+class LonghornBackups
+{
+public:
+    void tick(const StorageWorld &world, const LonghornVolumes &volumes);
+
+private:
+    struct Upload
+    {
+        qint64 bytes = 0;
+        qint64 sent = 0;
+    };
+
+    void readTarget(const StorageWorld &world, const QJsonObject &target, const QString &trouble);
+    void takeSnapshots(const StorageWorld &world, const LonghornVolumes &volumes);
+    void upload(const StorageWorld &world,
+        const QJsonObject &backup,
+        const QString &url,
+        const QString &trouble);
+
+    QMap<QString, StoredBackup> m_snapshots; ///< by name
+    QMap<QString, Upload> m_uploads;
+    Scheduler::Time m_last {};
+    Scheduler::Time m_readAt {};
+    int m_stagesLeft = 0; ///< of telling what was read
+};
+
+/// Why Longhorn's webhooks refuse to make that object; empty = they do not. Source: there,
+/// webhook/resources.
+[[nodiscard]] QString longhornRefusal(const ObjectStore &objects, const QJsonObject &object);
+
+} // namespace castello::lab

@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/plan/volumesteps.h"
+
+#include "model/base/text.h"
+#include "model/generate/flux/fluxparts.h"
+#include "model/plan/drift.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using VolumeFate = VolumeChange::Fate;
+
+constexpr qint64 kUsualBytesPerSecond = 100'000'000; ///< a NAS on a gigabit
+constexpr qint64 kFewestBytesPerSecond = 500'000;
+
+Step movingStep(StepKind kind, const QString &subject, qint64 bytes)
+{
+    Step step = makeStep(kind, subject);
+    step.expected += std::chrono::seconds(bytes / kUsualBytesPerSecond);
+    step.deadline += std::chrono::seconds(bytes / kFewestBytesPerSecond);
+    return step;
+}
+
+VolumeFate fateWithoutBackup(const QDateTime &backedUpAt)
+{
+    return backedUpAt.isValid() ? VolumeFate::LeftAtBackup : VolumeFate::Lost;
+}
+
+/// What people keep in a folder of their own may be anywhere.
+bool mayNeed(const FluxPart &part, const QString &claim)
+{
+    return part.file.isEmpty()
+        || std::ranges::any_of(part.objects, [&claim](const YamlValue &object) {
+               const YamlValue *space = object.find(u"metadata", u"namespace");
+               return space != nullptr && claim.startsWith(space->text() + u'/')
+                   && !claim.startsWith(u"longhorn-system/");
+           });
+}
+
+void addRestore(PlanDraft &draft,
+    const KeptVolume &volume,
+    const QList<StepId> &after,
+    const QList<FluxPart> &parts)
+{
+    const StepId restored
+        = draft.add(movingStep(StepKind::RestoreVolume, volume.claim, volume.bytes), after);
+    draft.plan.volumes.append(
+        {volume.claim, volume.bytes, VolumeFate::Restored, volume.backedUpAt});
+    for (const FluxPart &part : parts) {
+        if (const StepId ready = stepId(StepKind::AwaitFlux, part.name);
+            draft.has(ready) && mayNeed(part, volume.claim)) {
+            draft.addOrder(restored, ready);
+        }
+    }
+}
+
+void addNotesWithoutBackups(PlanDraft &draft)
+{
+    const ObservedVolumes &seen = draft.world.volumes;
+    const auto unsaved = std::ranges::count_if(
+        seen.living, [](const LivingVolume &it) { return it.backup.isEmpty(); });
+    if (unsaved > 0) {
+        draft.plan.notes.append(Text::tr(
+            "%n volume(s) without a backup: a destroy loses the data. Add components.backups",
+            nullptr,
+            int(unsaved)));
+    }
+    if (!seen.awaited().isEmpty()) {
+        draft.plan.notes.append(
+            Text::tr("%1 lists backups, which are not restored without components.backups")
+                .arg(kVolumeListFile));
+    }
+}
+
+/// A destroy that had backed up everything went on to take machines away, and nobody has let pods
+/// run since.
+bool isBackedUpForGood(const PlanDraft &draft)
+{
+    const ObservedVolumes &seen = draft.world.volumes;
+    const QDateTime &finalAt = seen.list.finalAt;
+    const auto isOlder = [&finalAt](const ObservedVm &vm) {
+        return vm.claim->bornAt.value_or(finalAt) <= finalAt;
+    };
+    const auto takesPods
+        = [](const ObservedMachine &it) { return it.isReady && !it.isCordonedByUs; };
+    const auto runs = [&draft](const Machine &machine) {
+        return draft.findVm(machine.id) && draft.findVm(machine.id)->isRunning;
+    };
+    return finalAt.isValid() && (seen.cluster.isEmpty() || seen.cluster == seen.list.cluster)
+        && std::ranges::all_of(draft.ownership.ours, isOlder)
+        && std::ranges::none_of(draft.world.machines, takesPods)
+        && !std::ranges::all_of(machinesOf(draft.castle), runs);
+}
+
+} // namespace
+
+void addRestores(PlanDraft &draft)
+{
+    const ObservedVolumes &seen = draft.world.volumes;
+    const auto parts = fluxParts(draft.castle);
+    if (!draft.castle.components.backups || !draft.world.gitOps || !parts) {
+        addNotesWithoutBackups(draft);
+        return;
+    }
+    const QString &castle = draft.castle.name;
+    QList<KeptVolume> due = seen.awaited();
+    for (const KeptVolume &volume : seen.displaced()) {
+        due.removeOne(volume);
+        draft.plan.notes.append(displacedText(volume));
+    }
+    if (draft.ownership.ours.isEmpty() && seen.list.volumes.isEmpty()) {
+        draft.plan.notes.append(Text::tr("no volume is listed in %1, so every claim begins empty")
+                .arg(kVolumeListFile));
+    }
+    const StepId kubernetes = stepId(StepKind::AwaitKubernetes, castle);
+    const StepId connected = stepId(StepKind::ConnectFlux, castle);
+    if (due.isEmpty() && !draft.has(connected) && !seen.isTargetAway
+        && !seen.list.finalAt.isValid()) {
+        return;
+    }
+    QList<StepId> ready {draft.add(makeStep(StepKind::AwaitBackupTarget, castle),
+        {kubernetes, connected, stepId(StepKind::AwaitFlux, u"infra-longhorn"_s)})};
+    if (!due.isEmpty()) {
+        ready.append(draft.add(makeStep(StepKind::ReserveVolumes, castle), {kubernetes}));
+        if (draft.has(connected)) {
+            draft.addOrder(ready.last(), connected);
+        }
+    }
+    if (!due.isEmpty() && seen.cluster.isEmpty() && !draft.ownership.ours.isEmpty()) {
+        draft.plan.notes.append(Text::tr("the cluster could not be asked for its volumes; those "
+                                         "that it has are left as they are"));
+    }
+    for (const KeptVolume &volume : std::as_const(due)) {
+        addRestore(draft, volume, ready, *parts);
+    }
+    if (!due.isEmpty() || seen.list.finalAt.isValid()) {
+        draft.add(makeStep(StepKind::ListVolumes, castle), lastSteps(draft.plan));
+    }
+}
+
+QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
+{
+    const ObservedVolumes &seen = draft.world.volumes;
+    if (std::ranges::none_of(draft.ownership.ours,
+            [&draft](const ObservedVm &vm) { return mayHoldData(draft, vm); })) {
+        return after;
+    }
+    const bool isDone = isBackedUpForGood(draft);
+    const bool backsUp = draft.castle.components.backups && !isDone;
+    const bool isSeen = !seen.cluster.isEmpty() && !isDone;
+    qint64 bytes = 0;
+    for (const LivingVolume &volume : isSeen ? seen.living : QList<LivingVolume>()) {
+        if (volume.hasData || !volume.isRestoring) {
+            draft.plan.volumes.append({volume.name(),
+                volume.bytes,
+                backsUp && volume.hasData ? VolumeFate::BackedUp
+                                          : fateWithoutBackup(volume.backedUpAt),
+                volume.backedUpAt});
+            bytes += volume.bytes;
+        }
+    }
+    for (const KeptVolume &volume : isSeen ? seen.awaited() : seen.list.volumes) {
+        if (!std::ranges::contains(draft.plan.volumes, volume.claim, &VolumeChange::name)) {
+            draft.plan.volumes.append(
+                {volume.claim, volume.bytes, VolumeFate::LeftAtBackup, volume.backedUpAt});
+        }
+    }
+    if (!backsUp) {
+        return after;
+    }
+    if (!isSeen) {
+        draft.plan.notes.append(
+            Text::tr("the cluster does not answer, so that no last backup can be made"));
+    }
+    if (seen.isTargetAway) {
+        draft.plan.notes.append(Text::tr(
+            "Longhorn cannot use the backup target; unless that changes, the last backup fails"));
+    }
+    std::ranges::transform(seen.displaced(), std::back_inserter(draft.plan.notes), displacedText);
+    return after
+        + QList {draft.add(movingStep(StepKind::BackUpVolumes, draft.castle.name, bytes), after)};
+}
+
+Plan withoutData(Plan plan)
+{
+    const StepId backedUp = stepId(StepKind::BackUpVolumes, plan.castleName);
+    plan.isWithoutData
+        = plan.steps.removeIf([&backedUp](const Step &step) { return step.id == backedUp; }) > 0;
+    for (Step &step : plan.steps) {
+        step.after.removeOne(backedUp);
+    }
+    for (VolumeChange &volume : plan.volumes) {
+        volume.fate = volume.fate == VolumeFate::BackedUp ? fateWithoutBackup(volume.backedUpAt)
+                                                          : volume.fate;
+    }
+    return plan;
+}
+
+} // namespace castello

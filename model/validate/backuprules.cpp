@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// Source of the forms: Longhorn 1.12, “Setting a Backup Target”.
+#include "model/base/text.h"
+#include "model/castle/machine.h"
+#include "model/validate/rules.h"
+
+#include <QRegularExpression>
+#include <QUrl>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool hasWholeForm(const QString &text, const QString &form)
+{
+    return QRegularExpression(QRegularExpression::anchoredPattern(form)).match(text).hasMatch();
+}
+
+bool isInCastle(const Castle &castle, const QString &url)
+{
+    const auto server = IpAddress::parse(QUrl(url).host());
+    return server
+        && (*server == castle.cluster.endpoint.vip
+            || std::ranges::any_of(machinesOf(castle),
+                [&server](const Machine &it) { return it.address() == *server; }));
+}
+
+bool isCronLine(const QString &text)
+{
+    const QStringList fields = text.split(u' ');
+    constexpr std::array kRanges {
+        std::pair(0, 59), std::pair(0, 23), std::pair(1, 31), std::pair(1, 12), std::pair(0, 6)};
+    if (fields.size() != qsizetype(kRanges.size())) {
+        return false;
+    }
+    static const QRegularExpression form(uR"(\A(?:\*|(\d\d?)(?:-(\d\d?))?)(?:/[1-9]\d?)?\z)"_s);
+    for (size_t i = 0; i < kRanges.size(); ++i) {
+        for (const QString &term : fields.at(qsizetype(i)).split(u',')) {
+            const auto match = form.match(term);
+            const int first
+                = match.hasCaptured(1) ? match.captured(1).toInt() : kRanges.at(i).first;
+            const int last = match.hasCaptured(2) ? match.captured(2).toInt() : first;
+            if (!match.hasMatch() || first < kRanges.at(i).first || last < first
+                || last > kRanges.at(i).second) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+} // namespace
+
+void checkBackups(const Castle &castle, Findings &findings)
+{
+    if (!castle.components.backups) {
+        return;
+    }
+    const Backups &backups = *castle.components.backups;
+    const auto at
+        = [](const QString &key) { return QStringList {u"components"_s, u"backups"_s, key}; };
+    if (!castle.components.longhorn || !castle.gitops.workloads) {
+        findings.error("backups-longhorn",
+            {u"components"_s, u"backups"_s},
+            Text::tr("Backups are made by Longhorn, which Flux installs; add both, or take the "
+                     "backups out"));
+    }
+    const QString server = uR"((?:[A-Za-z0-9.-]+|\[[0-9a-f:]+\]))"_s;
+    const QString share
+        = u"nfs://"_s + server + uR"(:?(?:/[\w.~-]+)+/?(?:\?nfsOptions=[\w=,.]+)?)"_s;
+    if (!hasWholeForm(backups.target, share)
+        && !hasWholeForm(backups.target, uR"(s3://[a-z0-9.-]+@[a-z0-9-]+/(?:[\w.~-]+/)*)"_s)) {
+        findings.error("backups-form",
+            at(u"target"_s),
+            Text::tr("This is no backup target; write nfs://SERVER:/FOLDER, or "
+                     "s3://BUCKET@REGION/FOLDER/ with its last slash"));
+    } else if (isInCastle(castle, backups.isBucket() ? backups.endpoint : backups.target)) {
+        findings.error("backups-form",
+            at(backups.isBucket() ? u"endpoint"_s : u"target"_s),
+            Text::tr("This is an address of the castle itself, whose backups would be destroyed "
+                     "with it; name a server outside"));
+    } else if (backups.target.contains(u"example.com")) {
+        findings.warning("backups-example",
+            at(u"target"_s),
+            Text::tr("This target is an example, which is fine in the lab; write your own before a "
+                     "real deploy"));
+    }
+    if (!backups.endpoint.isEmpty()
+        && (!backups.isBucket()
+            || !hasWholeForm(
+                backups.endpoint, u"https?://"_s + server + uR"((?::\d{1,5})?/?)"_s))) {
+        findings.error("backups-form",
+            at(u"endpoint"_s),
+            Text::tr("Only an S3 target has an endpoint; write it like https://s3.lan:3900, or "
+                     "take it out"));
+    }
+    if (!backups.credentials.startsWith(kBackupsEntryPrefix) || !isDnsLabel(backups.credentials)) {
+        findings.error("backups-form",
+            at(u"credentials"_s),
+            Text::tr("This must name an entry of the key store that begins with “backups”; "
+                     "“castello secret set backups” keeps KEY-ID:SECRET there"));
+    }
+    if (!isCronLine(backups.schedule)) {
+        findings.error("backups-form",
+            at(u"schedule"_s),
+            Text::tr("This is no schedule; write minute, hour, day, month and weekday as numbers, "
+                     "like “0 3 * * *”"));
+    }
+}
+
+} // namespace castello

@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// Source: longhorn-manager 1.12.1, k8s/pkg/apis/longhorn/v1beta2/volume.go.
+#include "model/volumes/livingvolumes.h"
+
+#include "model/base/text.h"
+
+#include <QMap>
+#include <QSet>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+LivingVolume readLonghornVolume(const QJsonObject &object)
+{
+    const QJsonValue status = object[u"status"];
+    LivingVolume volume;
+    volume.volume = object[u"metadata"][u"name"].toString();
+    volume.bytes = object[u"spec"][u"size"].toString().toLongLong();
+    volume.backup = status[u"lastBackup"].toString();
+    volume.backedUpAt = QDateTime::fromString(status[u"lastBackupAt"].toString(), Qt::ISODate);
+    volume.volumeSpec = object[u"spec"].toObject();
+    volume.volumeLabels = object[u"metadata"][u"labels"].toObject();
+    volume.wasRestored = !object[u"spec"][u"fromBackup"].toString().isEmpty();
+    volume.isRestoring = status[u"restoreRequired"].toBool()
+        || (volume.wasRestored && !status[u"restoreInitiated"].toBool());
+    volume.hasData = !volume.isRestoring;
+    volume.isFaulted = status[u"robustness"] == "faulted"_L1;
+    return volume;
+}
+
+void takePersistentVolume(LivingVolume &volume, const QJsonObject &object)
+{
+    const QJsonValue marks = object[u"metadata"][u"annotations"];
+    const QJsonValue claim = object[u"spec"][u"claimRef"];
+    const QString phase = object[u"status"][u"phase"].toString();
+    volume.persistentVolume = object[u"metadata"][u"name"].toString();
+    volume.persistentVolumeSpec = object[u"spec"].toObject();
+    const bool isMissing
+        = std::exchange(volume.volume, object[u"spec"][u"csi"][u"volumeHandle"].toString())
+              .isEmpty();
+    volume.isFaulted |= isMissing && !marks[kRestoringMark].isString();
+    if (marks[kRestoringMark].isString()) {
+        volume.persistentVolumeSpec[u"persistentVolumeReclaimPolicy"] = marks[kRestoringMark];
+        volume.isRestoring |= isMissing || volume.wasRestored;
+        volume.hasData &= !isMissing;
+    }
+
+    if (claim.isObject() && phase != u"Released" && phase != u"Failed") {
+        volume.claim = claim[u"namespace"].toString() + u'/' + claim[u"name"].toString();
+    }
+    if (volume.backup.isEmpty()) {
+        volume.backup = marks[kBackupMark].toString();
+        volume.backedUpAt = QDateTime::fromString(marks[kBackupTimeMark].toString(), Qt::ISODate);
+    }
+}
+
+/// Whether it was restored, or another backup in its place. A volume of its name may be empty: Git
+/// can hold one.
+bool isBack(const ObservedVolumes &seen, const KeptVolume &kept)
+{
+    if (const LivingVolume *holder = seen.holderOf(kept.claim)) {
+        return !holder->isRestoring && holder->wasRestored;
+    }
+    return std::ranges::any_of(seen.living, [&kept](const LivingVolume &it) {
+        return it.volume == kept.volume && !it.isRestoring && it.wasRestored;
+    });
+}
+
+} // namespace
+
+QList<LivingVolume> livingVolumes(
+    const QList<QJsonObject> &persistentVolumes, const QList<QJsonObject> &longhornVolumes)
+{
+    QMap<QString, LivingVolume> byName;
+    for (const QJsonObject &object : longhornVolumes) {
+        const LivingVolume volume = readLonghornVolume(object);
+        byName.insert(volume.volume, volume);
+    }
+    QList<QJsonObject> boundFirst = persistentVolumes;
+    std::ranges::stable_partition(
+        boundFirst, [](const QJsonObject &it) { return it[u"status"][u"phase"] == "Bound"_L1; });
+    QSet<QString> claims;
+    for (const QJsonObject &object : std::as_const(boundFirst)) {
+        const QJsonValue csi = object[u"spec"][u"csi"];
+        const QString name = csi[u"volumeHandle"].toString();
+        if (csi[u"driver"] != kLonghornDriver || !byName.value(name).claim.isEmpty()) {
+            continue;
+        }
+        LivingVolume &volume = byName[name];
+
+        takePersistentVolume(volume, object);
+
+        if (claims.contains(volume.claim)) { // reserved in vain
+            volume.claim.clear();
+        }
+        claims.insert(volume.claim);
+    }
+    QList<LivingVolume> volumes = byName.values();
+    for (KeptVolume &volume : volumes) {
+        volume = portable(volume);
+    }
+    for (LivingVolume &volume : volumes) { // such as the one that a restore has replaced
+        volume.hasData &= !(volume.isFaulted && volume.claim.isEmpty());
+    }
+    std::ranges::sort(volumes, {}, &LivingVolume::name);
+    return volumes;
+}
+
+const LivingVolume *ObservedVolumes::holderOf(const QString &claim) const
+{
+    const auto found = std::ranges::find(living, claim, &LivingVolume::claim);
+    return found == living.cend() ? nullptr : &*found;
+}
+
+QList<KeptVolume> ObservedVolumes::awaited() const
+{
+    QList<KeptVolume> volumes = list.volumes;
+    volumes.removeIf([this](const KeptVolume &kept) {
+        const LivingVolume *holder = holderOf(kept.claim);
+        const bool wasHere
+            = list.cluster == cluster && !kept.isWaiting && !(holder && holder->isRestoring);
+        return wasHere || isBack(*this, kept);
+    });
+    return volumes;
+}
+
+QList<KeptVolume> ObservedVolumes::displaced() const
+{
+    QList<KeptVolume> volumes = awaited();
+    volumes.removeIf([this](const KeptVolume &kept) {
+        const LivingVolume *holder = holderOf(kept.claim);
+        return holder == nullptr || holder->isRestoring
+            || (holder->volume == kept.volume && holder->bytes == 0); // a PersistentVolume alone
+    });
+    return volumes;
+}
+
+VolumeList ObservedVolumes::nextList() const
+{
+    QMap<QString, KeptVolume> byClaim;
+    for (KeptVolume kept : list.volumes) { // also while Longhorn does not know its backups
+        kept.isWaiting = false;
+        if (const LivingVolume *holder = holderOf(kept.claim);
+            holder && (holder->volume == kept.volume || holder->wasRestored)) {
+            byClaim.insert(kept.claim, kept);
+        }
+    }
+    for (const LivingVolume &volume : living) {
+        const bool isBehind = byClaim.contains(volume.claim)
+            && byClaim[volume.claim].volume == volume.volume
+            && volume.backedUpAt < byClaim[volume.claim].backedUpAt;
+        if (!volume.claim.isEmpty() && !volume.isRestoring && !volume.backup.isEmpty()
+            && volume.bytes > 0 && !isBehind) {
+            byClaim.insert(volume.claim, volume);
+        }
+    }
+    for (KeptVolume kept : awaited()) {
+        if (const LivingVolume *holder = holderOf(kept.claim); holder && holder->wasRestored
+            && holder->hasData && holder->backedUpAt > kept.backedUpAt) {
+            kept = *holder; // its pods have written since
+        }
+        kept.isWaiting = true;
+        byClaim.insert(kept.claim, kept);
+    }
+    return {list.castle, cluster, {}, byClaim.values()};
+}
+
+QString displacedText(const KeptVolume &volume)
+{
+    return Text::tr("%1 has a new volume, and its backup was not restored. “castello restore FILE "
+                    "%1 %2” brings that back; to keep the new one, take the claim out of %3")
+        .arg(volume.claim, volume.backup, kVolumeListFile);
+}
+
+} // namespace castello
