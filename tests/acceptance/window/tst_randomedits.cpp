@@ -66,7 +66,7 @@ void TestRandomEdits::initTestCase()
 {
     bool isGiven = false;
     const int seed = qEnvironmentVariableIntValue("CASTELLO_SEED", &isGiven);
-    m_seed = isGiven ? quint32(seed) : 20261122;
+    m_seed = isGiven ? quint32(seed) : 20261226;
     qInfo("CASTELLO_SEED=%u", m_seed);
 }
 
@@ -117,7 +117,7 @@ void TestRandomEdits::edit(int steps)
     disconnect(record);
     for (const auto place :
         {RandomHand::Place::Canvas, RandomHand::Place::Inspector, RandomHand::Place::Text}) {
-        QVERIFY2(edits.value(place) * 20 >= steps, qPrintable(QString::number(edits.value(place))));
+        QVERIFY2(edits.value(place) * 10 >= steps, qPrintable(QString::number(edits.value(place))));
     }
 }
 
