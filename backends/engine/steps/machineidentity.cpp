@@ -29,7 +29,8 @@ QStringList missingDisks(const Machine &machine, const QList<TalosDisk> &disks)
     QStringList missing;
     for (const Mebibytes planned : std::as_const(wanted)) {
         const auto it = std::ranges::lower_bound(present, planned.count);
-        if (it == present.end() || *it > planned.count + kExtent) {
+        const qint64 made = (planned.count + 1023) / 1024 * 1024; // providers count whole GiB
+        if (it == present.end() || *it > made + kExtent) {
             missing.append(planned.toString());
         } else {
             present.erase(it);

@@ -53,6 +53,9 @@ void TestMachineIdentity::acceptsThePlannedMachine()
     MachineFacts rounded = factsOf(machine);
     rounded.disks[1].bytes += 4 * 1024 * 1024; // an extent of LVM
     QVERIFY(requirePlannedMachine(machine, rounded));
+    Machine odd = machine;
+    odd.dataDisks.first().count -= 512; // is made as 100GiB
+    QVERIFY(requirePlannedMachine(odd, rounded));
 }
 
 void TestMachineIdentity::refusesAnother_data()
