@@ -11,6 +11,7 @@ target_sources(castello_app PRIVATE
     cli/commands/deploy.cpp
     cli/commands/edit.cpp
     cli/commands/etcd.cpp
+    cli/commands/exporttofu.cpp
     cli/commands/generate.cpp
     cli/commands/gitops.cpp
     cli/commands/health.cpp

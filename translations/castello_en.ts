@@ -2697,6 +2697,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>a further disk has no size; name it in dataDisks of the group</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>an OpenTofu project does not have them; its README.md names all that is to be added</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is not there; bring it back, or take it out of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ImportCommand</name>
@@ -4616,6 +4624,10 @@ Click to add it, or drag it onto the canvas.</source>
         <source>backups without Longhorn or Flux</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>an OpenTofu project that cannot be written</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -5593,6 +5605,10 @@ After: %2</source>
     </message>
     <message>
         <source>Update the list of volumes of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew the OpenTofu project of %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10385,15 +10401,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not on disk yet. “castello generate” writes it, encrypted, to %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>No difference: %1 is as shown here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “castello generate” writes it to %1.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13466,6 +13474,97 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <comment>what a step waits for</comment>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>OpenTofu&apos;s Talos provider 0.11 makes configs up to contract v1.13, and this castle has %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello writes no OpenTofu project for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the OpenTofu project is renewed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>OpenTofu made %1, which the castle does not have: this plan destroys that. To keep it, give the castle the same count</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>OpenTofu made %1; its next plan shows what this one changes there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploys go on without the project.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This quote is never closed; end the text with another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is %2 there and %3 in the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>somebody changed %1 for OpenTofu: %2. Make them agree, or each tool undoes what the other did</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the OpenTofu project was not renewed in Git: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>somebody changed these files of the OpenTofu project, so they stay as they are: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--for takes “tofu”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a token for OpenTofu, whose provider needs more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>do not ask what lives: for a castle that has no machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>write the castle as an OpenTofu project, which takes over what lives</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>run OpenTofu, or another program, with the lab in the place of the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The OpenTofu project of %1 lies in %2; begin with its README.md.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Its first apply takes over %n machine(s).</source>
+        <translation>
+            <numerusform>Its first apply takes over %n machine.</numerusform>
+            <numerusform>Its first apply takes over %n machines.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be started; is it installed?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -13525,6 +13624,37 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The look at %1 was cancelled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::TofuCommand</name>
+    <message>
+        <source>Writes the castle as Terraform code, which takes over the machines that live</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Folder of the OpenTofu project</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Looking at what lives, for the OpenTofu project…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The OpenTofu project lies in %1; begin with its README.md.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Somebody changed these files, so they stay as they are: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>E&amp;xport as OpenTofu project…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

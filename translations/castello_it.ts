@@ -2701,6 +2701,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>a further disk has no size; name it in dataDisks of the group</source>
         <translation>un altro disco non ha dimensione; indicala in dataDisks del gruppo</translation>
     </message>
+    <message>
+        <source>an OpenTofu project does not have them; its README.md names all that is to be added</source>
+        <translation>un progetto OpenTofu non li contiene; il suo README.md elenca tutto ciò che va aggiunto</translation>
+    </message>
+    <message>
+        <source>it is not there; bring it back, or take it out of %1</source>
+        <translation>non c’è; ripristinalo, o toglilo da %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::ImportCommand</name>
@@ -4622,6 +4630,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>backups without Longhorn or Flux</source>
         <translation>backup senza Longhorn o Flux</translation>
     </message>
+    <message>
+        <source>an OpenTofu project that cannot be written</source>
+        <translation>un progetto OpenTofu che non si può scrivere</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -5601,6 +5613,10 @@ Dopo: %2</translation>
     <message>
         <source>Update the list of volumes of %1</source>
         <translation>Aggiornare l’elenco dei volumi di %1</translation>
+    </message>
+    <message>
+        <source>Renew the OpenTofu project of %1</source>
+        <translation>Aggiornare il progetto OpenTofu di %1</translation>
     </message>
 </context>
 <context>
@@ -10417,16 +10433,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 è cifrato, quindi qui non si può confrontare.</translation>
     </message>
     <message>
-        <source>Not on disk yet. “castello generate” writes it, encrypted, to %1.</source>
-        <translation>Non ancora su disco. “castello generate” lo scrive, cifrato, in %1.</translation>
-    </message>
-    <message>
         <source>No difference: %1 is as shown here.</source>
         <translation>Nessuna differenza: %1 è come mostrato qui.</translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “castello generate” writes it to %1.</source>
-        <translation>Non ancora su disco. “castello generate” lo scrive in %1.</translation>
     </message>
     <message>
         <source>No difference: this is what was deployed last.</source>
@@ -13483,6 +13491,97 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <comment>what a step waits for</comment>
         <translation>%1</translation>
     </message>
+    <message>
+        <source>OpenTofu&apos;s Talos provider 0.11 makes configs up to contract v1.13, and this castle has %1</source>
+        <translation>Il provider Talos 0.11 di OpenTofu genera configurazioni fino al contratto v1.13, e questo castello ha %1</translation>
+    </message>
+    <message>
+        <source>Castello writes no OpenTofu project for %1</source>
+        <translation>Castello non scrive progetti OpenTofu per %1</translation>
+    </message>
+    <message>
+        <source>the OpenTofu project is renewed</source>
+        <translation>il progetto OpenTofu viene aggiornato</translation>
+    </message>
+    <message>
+        <source>OpenTofu made %1, which the castle does not have: this plan destroys that. To keep it, give the castle the same count</source>
+        <translation>OpenTofu ha creato %1, che il castello non ha: questo piano lo distrugge. Per tenerlo, dai al castello lo stesso count</translation>
+    </message>
+    <message>
+        <source>OpenTofu made %1; its next plan shows what this one changes there</source>
+        <translation>OpenTofu ha creato %1; il suo prossimo piano mostrerà ciò che questo vi cambia</translation>
+    </message>
+    <message>
+        <source>Deploys go on without the project.</source>
+        <translation>I deploy proseguono senza il progetto.</translation>
+    </message>
+    <message>
+        <source>This quote is never closed; end the text with another</source>
+        <translation>Queste virgolette non vengono mai chiuse; chiudile alla fine del testo</translation>
+    </message>
+    <message>
+        <source>%1 is %2 there and %3 in the castle</source>
+        <translation>%1 è %2 lì e %3 nel castello</translation>
+    </message>
+    <message>
+        <source>somebody changed %1 for OpenTofu: %2. Make them agree, or each tool undoes what the other did</source>
+        <translation>qualcuno ha modificato %1 per OpenTofu: %2. Allineali, o ogni strumento annulla ciò che ha fatto l’altro</translation>
+    </message>
+    <message>
+        <source>the OpenTofu project was not renewed in Git: %1</source>
+        <translation>il progetto OpenTofu non è stato aggiornato in Git: %1</translation>
+    </message>
+    <message>
+        <source>somebody changed these files of the OpenTofu project, so they stay as they are: %1</source>
+        <translation>qualcuno ha modificato questi file del progetto OpenTofu, che quindi restano come sono: %1</translation>
+    </message>
+    <message>
+        <source>--for takes “tofu”</source>
+        <translation>--for accetta “tofu”</translation>
+    </message>
+    <message>
+        <source>a token for OpenTofu, whose provider needs more</source>
+        <translation>un token per OpenTofu, il cui provider richiede più permessi</translation>
+    </message>
+    <message>
+        <source>do not ask what lives: for a castle that has no machines</source>
+        <translation>non chiedere che cosa è in funzione: per un castello senza macchine</translation>
+    </message>
+    <message>
+        <source>write the castle as an OpenTofu project, which takes over what lives</source>
+        <translation>scrive il castello come progetto OpenTofu, che importa le macchine esistenti</translation>
+    </message>
+    <message>
+        <source>run OpenTofu, or another program, with the lab in the place of the network</source>
+        <translation>esegue OpenTofu, o un altro programma, con il lab al posto della rete</translation>
+    </message>
+    <message>
+        <source>The OpenTofu project of %1 lies in %2; begin with its README.md.</source>
+        <translation>Il progetto OpenTofu di %1 è in %2; comincia dal suo README.md.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its first apply takes over %n machine(s).</source>
+        <translation>
+            <numerusform>Il primo apply importa %n macchina.</numerusform>
+            <numerusform>Il primo apply importa %n macchine.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there.</source>
+        <translation>È per il lab: dopo “tofu init”, esegui lì “castello lab exec -- tofu plan”.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be started; is it installed?</source>
+        <translation>Impossibile avviare %1; è installato?</translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
+        <translation>Non è ancora su disco. “%1” lo scrive, cifrato, in %2.</translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it to %2.</source>
+        <translation>Non è ancora su disco. “%1” lo scrive in %2.</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -13543,6 +13642,37 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>The look at %1 was cancelled.</source>
         <translation>Il controllo di %1 è stato annullato.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::TofuCommand</name>
+    <message>
+        <source>Writes the castle as Terraform code, which takes over the machines that live</source>
+        <translation>Esporta come progetto Open&amp;Tofu…</translation>
+    </message>
+    <message>
+        <source>Folder of the OpenTofu project</source>
+        <translation>Scrive il castello come codice Terraform, che importa le macchine esistenti</translation>
+    </message>
+    <message>
+        <source>Looking at what lives, for the OpenTofu project…</source>
+        <translation>Cartella del progetto OpenTofu</translation>
+    </message>
+    <message>
+        <source>The OpenTofu project lies in %1; begin with its README.md.</source>
+        <translation>Ricerca delle macchine esistenti, per il progetto OpenTofu…</translation>
+    </message>
+    <message>
+        <source>It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there.</source>
+        <translation>Il progetto OpenTofu è in %1; comincia dal suo README.md.</translation>
+    </message>
+    <message>
+        <source>Somebody changed these files, so they stay as they are: %1.</source>
+        <translation>È per il lab: dopo “tofu init”, esegui lì “castello lab exec -- tofu plan”.</translation>
+    </message>
+    <message>
+        <source>E&amp;xport as OpenTofu project…</source>
+        <translation>Qualcuno ha modificato questi file, che quindi restano come sono: %1.</translation>
     </message>
 </context>
 <context>

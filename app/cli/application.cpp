@@ -26,6 +26,7 @@ const QHash<QString, Command> &commands()
     static const QHash<QString, Command> table {
         {u"validate"_s, validate},
         {u"generate"_s, generate},
+        {u"export tofu"_s, exportTofuProject},
         {u"plan"_s, plan},
         {u"deploy"_s, deploy},
         {u"destroy"_s, destroy},
@@ -78,6 +79,7 @@ const QHash<QString, Command> &commands()
         {u"lab status"_s, labStatus},
         {u"lab reset"_s, labReset},
         {u"lab stop"_s, labStop},
+        {u"lab exec"_s, labExec},
         {u"lab add-vm"_s, labAddVm},
         {u"lab clone-vm"_s, labCloneVm},
         {u"lab outage"_s, labOutage},

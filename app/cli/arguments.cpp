@@ -96,6 +96,11 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isExpired = parser.isSet(u"expired"_s);
     arguments.isWithoutData = parser.isSet(u"without-data"_s);
     arguments.isHostOff = parser.isSet(u"host-is-off"_s);
+    arguments.isOffline = parser.isSet(u"offline"_s);
+    arguments.isForTofu = parser.isSet(u"for"_s);
+    if (arguments.isForTofu && parser.value(u"for"_s) != u"tofu") {
+        return wrongUsage(Text::tr("--for takes “tofu”"), *command);
+    }
     arguments.isAll = parser.isSet(u"all"_s);
     arguments.follows = parser.isSet(u"follow"_s);
     arguments.isPrevious = parser.isSet(u"previous"_s);

@@ -31,6 +31,8 @@ struct Arguments
     bool isExpired = false; ///< destroy --expired
     bool isWithoutData = false;
     bool isHostOff = false;
+    bool isForTofu = false; ///< --for tofu
+    bool isOffline = false;
     bool isAll = false;
     bool follows = false;
     bool isPrevious = false;

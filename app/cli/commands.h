@@ -14,6 +14,8 @@ namespace castello::cli {
 
 [[nodiscard]] Async<int> validate(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> exportTofuProject(
+    Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> generate(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> plan(Arguments arguments, const Console *console, std::stop_token stop);
@@ -90,6 +92,7 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labReset(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> labExec(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labStop(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labAddVm(
     Arguments arguments, const Console *console, std::stop_token stop);

@@ -24,6 +24,7 @@ target_sources(castello_window PRIVATE
     commands/snapshotcommand.cpp
     commands/subjectcommands.cpp
     commands/themecommands.cpp
+    commands/tofucommand.cpp
     commands/versionscommand.cpp
     desktopnotifier.cpp
     dockfolding.cpp

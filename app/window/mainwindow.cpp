@@ -24,6 +24,7 @@
 #include "app/window/commands/runcommands.h"
 #include "app/window/commands/snapshotcommand.h"
 #include "app/window/commands/themecommands.h"
+#include "app/window/commands/tofucommand.h"
 #include "app/window/commands/versionscommand.h"
 #include "app/window/desktopnotifier.h"
 #include "app/window/files/fileguard.h"
@@ -123,6 +124,7 @@ void MainWindow::makeCommands()
     new ImportCommand(&m_workspace, &m_actions, m_files, m_messages, this);
     new FluxCommands(&m_workspace, &m_actions, m_messages, this);
     new KubeconfigCommand(&m_workspace, &m_actions, m_messages, this);
+    new TofuCommand(&m_workspace, &m_actions, m_messages, this);
     new SnapshotCommand(&m_workspace, &m_actions, m_messages, this);
     m_themes = new ThemeCommands(&m_settings, &m_actions, this);
     addWindowCommands();

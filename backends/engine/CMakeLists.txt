@@ -20,6 +20,7 @@ target_sources(castello_engine PRIVATE
     files/registrylogins.cpp
     files/rekey.cpp
     files/sitesecrets.cpp
+    files/tofu.cpp
     flux/alerts.cpp
     flux/certificates.cpp
     flux/examination.cpp
@@ -71,6 +72,7 @@ target_sources(castello_engine PRIVATE
     steps/secretsteps.cpp
     steps/talossteps.cpp
     steps/talosupgrade.cpp
+    steps/tofustep.cpp
     steps/upgradewaits.cpp
     steps/volumesteps.cpp
     upkeep/exports.cpp

@@ -7,6 +7,7 @@
 #include "backends/engine/files/infrastructure.h"
 #include "backends/engine/files/registrylogins.h"
 #include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/files/tofu.h"
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/lease.h"
 #include "backends/engine/machines/configdrift.h"
@@ -174,6 +175,11 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
     }
     if (site->workloads) {
         CASTELLO_CO_CHECK(observeGitOps(cluster, workloads, &world, stop));
+    }
+    world.isTofuCurrent = isTofuCurrent(*cluster);
+    if (const QString edits = describeTofuEdits(*cluster, usualTofuFolder(*site));
+        !edits.isEmpty()) {
+        notes.append(edits);
     }
     CASTELLO_CO_TRY(plan, planInFreePlaces(cluster, &world, stop));
     plan.notes += notes;

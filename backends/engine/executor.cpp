@@ -61,6 +61,7 @@ constexpr auto kRows = std::to_array<Row>({
     {StepKind::AwaitBackupTarget, steps::awaitBackupTarget},
     {StepKind::RestoreVolume, steps::restoreVolume},
     {StepKind::ListVolumes, steps::listVolumes},
+    {StepKind::RenewTofu, steps::renewTofu, false},
 });
 
 Row rowFor(StepKind kind)

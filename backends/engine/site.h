@@ -15,6 +15,7 @@
 #include "backends/secrets/keystores/keystore.h"
 #include "model/generate/talos/taloscontract.h"
 #include "model/generate/talos/talossettings.h"
+#include "model/generate/tofu/tofuproject.h"
 #include "model/plan/filechange.h"
 
 #include <chrono>
@@ -45,6 +46,7 @@ struct Site
     QList<VersionChange> takenVersions;
 
     bool isLab = false;
+    std::optional<LabServerUrls> labServers; ///< when isLab
     double speed = 1; ///< how much faster than life; 1 outside the lab
     QString filesFolder; ///< where the castle's own file and its encrypted secrets lie
     QString castleFile; ///< its name there; empty in the lab

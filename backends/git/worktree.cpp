@@ -230,11 +230,14 @@ QList<FileChange> Keeping::changes() const
                   &now, m_repository.get(), path.constData(), GIT_OBJECT_BLOB, nullptr)
             == 0;
         const QString name = QString::fromUtf8(path.sliced(m_prefix));
-        if (!isKept) {
+        if (!isThere && m_tree.dropsMissing) {
+            changes += isKept ? QList<FileChange> {{name, FileChange::Kind::Deleted}}
+                              : QList<FileChange>();
+        } else if (!isKept) {
             changes.append({name, FileChange::Kind::Added});
         } else if (isThere && git_oid_equal(&now, git_tree_entry_id(entry.get())) == 0) {
             changes.append({name, FileChange::Kind::Changed});
-        } // one that is gone from the disk stays in Git
+        }
     }
     return changes;
 }
@@ -275,6 +278,9 @@ bool Keeping::writeTree(git_oid &id) const
         entry.mode = GIT_FILEMODE_BLOB;
         entry.path = path.constData();
         if (!QFile::exists(m_root.filePath(QString::fromUtf8(path)))) {
+            if (m_tree.dropsMissing) {
+                git_index_remove_bypath(index.get(), path.constData());
+            }
             continue;
         }
         if (git_blob_create_from_workdir(&entry.id, m_repository.get(), path.constData()) != 0
@@ -300,9 +306,10 @@ Result<void> Keeping::commit(const QString &message, const QDateTime &now)
     IndexPtr index;
     bool isStaged = git_repository_index(index.fill(), repository) == 0;
     for (const QByteArray &path : m_paths) {
+        const bool isThere = QFile::exists(m_root.filePath(QString::fromUtf8(path)));
+        const auto stage = isThere ? git_index_add_bypath : git_index_remove_bypath;
         isStaged = isStaged
-            && (!QFile::exists(m_root.filePath(QString::fromUtf8(path)))
-                || git_index_add_bypath(index.get(), path.constData()) == 0);
+            && (!(isThere || m_tree.dropsMissing) || stage(index.get(), path.constData()) == 0);
     }
     const SignaturePtr author = signatureOf(repository, now);
     const git_commit *parent = m_last.get();

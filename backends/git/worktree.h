@@ -19,6 +19,8 @@ struct WorkTree
 {
     QString folder;
     GitRemote remote; ///< where its branch is kept besides
+    bool dropsMissing
+        = false; ///< a file that is gone from the disk goes from Git, too; else it stays
 };
 
 /// What keeping some files of the folder would bring.

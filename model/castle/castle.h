@@ -310,12 +310,21 @@ struct GitRepository
     QString branch = QStringLiteral("main");
     QString path; ///< folder of this castle in the repository; workloads only
     QString credentials {}; ///< key store's entry with a token for `https`; `ssh` has its own keys
+
     friend bool operator==(const GitRepository &, const GitRepository &) = default;
+};
+
+struct InfrastructureRepository : GitRepository
+{
+    bool hasTofu = false; ///< each deploy renews an OpenTofu project there
+
+    friend bool operator==(const InfrastructureRepository &, const InfrastructureRepository &)
+        = default;
 };
 
 struct GitOps
 {
-    std::optional<GitRepository> infrastructure;
+    std::optional<InfrastructureRepository> infrastructure;
     std::optional<GitRepository> workloads;
     friend bool operator==(const GitOps &, const GitOps &) = default;
 };

@@ -345,7 +345,18 @@ inline constexpr auto kFields<GitRepository> = std::to_array<Field<GitRepository
     stated<&GitRepository::branch>(u"branch"),
     optional<&GitRepository::path>(u"path"),
     optional<&GitRepository::credentials>(u"credentials"),
+
 });
+
+template <>
+inline constexpr auto kFields<InfrastructureRepository>
+    = std::to_array<Field<InfrastructureRepository>>({
+        required<&GitRepository::remote>(u"remote"),
+        stated<&GitRepository::branch>(u"branch"),
+        optional<&GitRepository::path>(u"path"),
+        optional<&GitRepository::credentials>(u"credentials"),
+        optional<&InfrastructureRepository::hasTofu>(u"tofu"),
+    });
 
 template <>
 inline constexpr auto kFields<GitOps> = std::to_array<Field<GitOps>>({

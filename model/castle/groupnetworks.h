@@ -10,4 +10,8 @@ namespace castello {
 /// one with a way out.
 [[nodiscard]] QStringList networksOf(const Castle &castle, const Group &group);
 
+/// Of which a machine's MAC address in each of these networks is made: another network more or less
+/// changes none of them.
+[[nodiscard]] QList<int> cardNumbers(const QStringList &networks);
+
 } // namespace castello

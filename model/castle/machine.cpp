@@ -16,12 +16,6 @@ namespace {
 constexpr QUuid kRehearsalNamespace {
     0x8d2f6a51, 0x0c3e, 0x4b7d, 0x9a, 0x46, 0x5e, 0x10, 0x7b, 0xc9, 0x22, 0x6f};
 
-/// Which of a machine's cards it is, so that another network more or less changes none of them.
-int cardNumber(const QString &network, bool isFirst)
-{
-    return isFirst ? 0 : 1 + int(qChecksum(network.toUtf8()));
-}
-
 } // namespace
 
 QStringList networksOf(const Castle &castle, const Group &group)
@@ -47,6 +41,19 @@ QStringList networksOf(const Castle &castle, const Group &group)
     return keys;
 }
 
+QList<int> cardNumbers(const QStringList &networks)
+{
+    QList<int> cards;
+    for (const QString &network : networks) {
+        int card = cards.isEmpty() ? 0 : 1 + int(qChecksum(network.toUtf8()));
+        while (cards.contains(card)) { // two names of one checksum
+            ++card;
+        }
+        cards.append(card);
+    }
+    return cards;
+}
+
 QUuid castleIdOrRehearsalId(const Castle &castle)
 {
     return castle.id.value_or(QUuid::createUuidV5(kRehearsalNamespace, castle.name.toUtf8()));
@@ -64,6 +71,7 @@ QList<Machine> machinesOf(const Castle &castle)
     QList<Machine> machines;
     for (const Group &group : castle.groups) {
         const QStringList networks = networksOf(castle, group);
+        const QList<int> cards = cardNumbers(networks);
         for (int ordinal = 1; ordinal <= group.count; ++ordinal) {
             const std::optional<HostRef> host = hostOf(group, ordinal);
             if (!host) {
@@ -80,15 +88,10 @@ QList<Machine> machinesOf(const Castle &castle)
             machine.host = *host;
             const ProviderKind &kind = kindAt(castle, *host);
             machine.preferredId = kind.preferredId(group, ordinal);
-            QList<int> cards;
             for (const QString &network :
                 kind.platform.assignsAddresses ? QStringList() : networks) {
                 if (const auto address = group.addresses.value(network).at(quint64(ordinal - 1))) {
-                    int card = cardNumber(network, machine.interfaces.isEmpty());
-                    while (cards.contains(card)) { // two names of one checksum
-                        ++card;
-                    }
-                    cards.append(card);
+                    const int card = cards.at(networks.indexOf(network));
                     machine.interfaces.append({network,
                         MacAddress::derive(machine.id.uuid, card),
                         *address,

@@ -201,7 +201,8 @@ Result<AddedService> addRepository(Castle &castle)
 {
     const QString name = GestureText::tr("Add repository");
     if (!castle.gitops.infrastructure) {
-        castle.gitops.infrastructure = usualRepository(castle, u"infrastructure"_s);
+        castle.gitops.infrastructure
+            = InfrastructureRepository {usualRepository(castle, u"infrastructure"_s)};
         return AddedService {name, u"gitops.infrastructure"_s};
     }
     if (!castle.gitops.workloads) {

@@ -8,3 +8,4 @@ target_sources(castello_model PRIVATE
 add_subdirectory(flux)
 add_subdirectory(site)
 add_subdirectory(talos)
+add_subdirectory(tofu)

@@ -34,6 +34,7 @@ target_sources(castello_model PRIVATE
     talos/talenv.cpp
     talos/talhelper.cpp
     talos/topf.cpp
+    terraform/ownproject.cpp
     terraform/terraformcluster.cpp
     terraform/terraformfolder.cpp
     terraform/terraformmodule.cpp

@@ -11,6 +11,7 @@
 #include "model/import/talos/machineconfigs.h"
 #include "model/import/talos/talhelper.h"
 #include "model/import/talos/topf.h"
+#include "model/import/terraform/ownproject.h"
 #include "model/import/terraform/terraform.h"
 
 #include <algorithm>
@@ -39,6 +40,11 @@ public:
 
     Result<ImportedCastle> run()
     {
+        for (const QString &name : m_files.named()) {
+            if (isOwnTofuVariables(name, m_files.text(name).value_or(QByteArray()))) {
+                return readOwnProject(name);
+            }
+        }
         readLivingCluster(m_sources.living, m_found);
         const auto read = readStates()
                               .and_then([this] { return readToolConfig(); })
@@ -87,6 +93,19 @@ private:
                 || (kind != FileKind::Talosconfig && m_files.isSettled(file.name));
         });
         return files;
+    }
+
+    Result<ImportedCastle> readOwnProject(const QString &name)
+    {
+        return readOwnTofuProject(name, m_files).transform([&name](const Castle &castle) {
+            const ImportNote read {ImportNote::Kind::Read, {name}, castle.name};
+            const ImportNote rest {ImportNote::Kind::Assumed,
+                {name},
+                u"components, gitops, secrets"_s,
+                ImportText::tr("an OpenTofu project does not have them; its README.md names all "
+                               "that is to be added")};
+            return ImportedCastle {castleText(castle), {read, rest}, {}};
+        });
     }
 
     Result<void> readStates()

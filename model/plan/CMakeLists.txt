@@ -25,6 +25,7 @@ target_sources(castello_model PRIVATE
     runevent.cpp
     stepchain.cpp
     stepkinds.cpp
+    tofusteps.cpp
     trouble.cpp
     upgrademark.cpp
     upgraderoute.cpp

@@ -6,6 +6,7 @@
 #include "model/plan/plannotes.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/tofusteps.h"
 #include "model/plan/volumesteps.h"
 
 #include <QCoreApplication>
@@ -56,6 +57,8 @@ Result<Plan> planDestroy(const Castle &castle, const ObservedWorld &world)
                 .arg(hidden->host.toString()),
             hidden->trouble);
     }
+    addTofuRenewal(draft);
+    addTofuNotes(draft);
     addResourceNotes(draft);
     addOwnershipNotes(draft);
     addLossNotes(draft);

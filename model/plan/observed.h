@@ -249,6 +249,8 @@ struct ObservedWorld
     std::optional<ObservedGitOps> gitOps; ///< when the castle has Flux
     /// Whether the castle's encrypted files open to its operators, and to nobody else.
     bool areSecretsShared = true;
+    /// Whether the OpenTofu project that deploys renew says what the castle does.
+    bool isTofuCurrent = true;
     /// What each host has, and how much of it is used.
     QMap<HostRef, HostCapacity> hosts;
     /// What a provider has of the castle besides machines: `network`, `balancer`; by its key.

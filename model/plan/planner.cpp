@@ -12,6 +12,7 @@
 #include "model/plan/plannotes.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/tofusteps.h"
 #include "model/plan/upgradesteps.h"
 #include "model/plan/versionchecks.h"
 #include "model/plan/volumesteps.h"
@@ -165,6 +166,8 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addKeeping(draft);
     addRestores(draft);
     addMachineChanges(draft);
+    addTofuRenewal(draft);
+    addTofuNotes(draft);
     addResourceNotes(draft);
     addOwnershipNotes(draft);
     addPlacementNotes(draft);

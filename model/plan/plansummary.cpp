@@ -75,6 +75,8 @@ QString gitSentence(const Plan &plan, const Castle &castle)
                               : Text::tr("%n file(s) change in the workloads repository",
                                     nullptr,
                                     int(plan.files.size())),
+            hasStepOf(plan, StepKind::RenewTofu) ? Text::tr("the OpenTofu project is renewed")
+                                                 : QString(),
             keeps ? Text::tr(
                         "the infrastructure repository gets the castle's files, secrets encrypted")
                   : QString()},

@@ -59,6 +59,7 @@ enum class StepKind {
     AwaitBackupTarget, ///< Longhorn has read it
     RestoreVolume, ///< of one claim
     ListVolumes, ///< the list beside the castle is that of this cluster
+    RenewTofu, ///< the OpenTofu project beside the castle says what it does, and what lives
 };
 
 /// Everything that is said of a kind of step.

@@ -6,6 +6,7 @@
 #include "model/edit/itempath.h"
 #include "model/generate/flux/fluxitems.h"
 #include "model/generate/generators.h"
+#include "model/generate/tofu/tofuproject.h"
 #include "model/preview/placeholders.h"
 
 #include <algorithm>
@@ -108,6 +109,9 @@ Preview previewOf(const Castle &castle, const QByteArray &castleText, const QStr
     }
     for (const Generator &generator : generators()) {
         add(preview, generator.folder, generator.generate(input));
+    }
+    if (obstacleToTofu(castle).isEmpty() && !castle.providers.isEmpty()) {
+        add(preview, kTofuFolder, generateTofu({.castle = castle, .logins = input.logins}));
     }
     std::ranges::sort(preview.files, {}, &GeneratedFile::path);
     return preview;

@@ -13,6 +13,8 @@ class Findings;
 class ProviderPlanner;
 struct FailureSignature;
 struct RuleEntry;
+struct TofuInput;
+struct TofuProject;
 namespace grammar {
 struct ProviderKeys;
 }
@@ -66,6 +68,8 @@ struct ProviderKind
     /// Machine::preferredId
     QString (*preferredId)(const Group &, int ordinal)
         = [](const Group &, int) { return QString(); };
+    /// Its files and variables in an OpenTofu project; null = there is no such project.
+    void (*addToTofu)(const TofuInput &, TofuProject &) = nullptr;
 };
 
 /// Empty settings of every kind that a document can name, in the order of ProviderSettings.

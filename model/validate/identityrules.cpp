@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
 #include "model/edit/alterations.h"
+#include "model/generate/tofu/tofuproject.h"
 #include "model/validate/rules.h"
 
 #include <QDir>
@@ -196,6 +197,14 @@ void checkGitRemotes(const Castle &castle, Findings &findings)
 {
     if (castle.gitops.infrastructure) {
         checkRemote(u"infrastructure"_s, *castle.gitops.infrastructure, findings);
+        const QString obstacle
+            = castle.gitops.infrastructure->hasTofu ? obstacleToTofu(castle) : QString();
+        if (!obstacle.isEmpty()) {
+            findings.warning("tofu-unwritten",
+                {u"gitops"_s, u"infrastructure"_s, u"tofu"_s},
+                obstacle,
+                Text::tr("Deploys go on without the project."));
+        }
     }
     if (castle.gitops.workloads) {
         checkRemote(u"workloads"_s, *castle.gitops.workloads, findings);

@@ -163,10 +163,31 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
     place(std::move(item), 0);
 }
 
+/// Whether the text begins with a quote that nothing closes, which yaml-cpp lets pass at the end of
+/// a file.
+bool opensQuoteForEver(QByteArrayView text)
+{
+    if (!text.startsWith('"') && !text.startsWith('\'')) {
+        return false;
+    }
+    const char quote = text.front();
+    for (qsizetype i = 1; i < text.size(); ++i) {
+        if (quote == '"' ? text[i] == '\\' : text.sliced(i).startsWith("''")) {
+            ++i;
+        } else if (text[i] == quote) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void Builder::OnScalar(
     const YAML::Mark &mark, const std::string &tag, YAML::anchor_t anchor, const std::string &text)
 {
     const TextPosition position = positionOf(mark);
+    if (opensQuoteForEver(m_source.from(mark.pos))) {
+        refuse(position, Text::tr("This quote is never closed; end the text with another"));
+    }
     const QString content = QString::fromStdString(text);
     auto value = resolveScalar(QString::fromStdString(tag), content);
     if (!value) {

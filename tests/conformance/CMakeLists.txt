@@ -35,6 +35,12 @@ add_test(NAME tst_talosctl COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/talos/
 set_tests_properties(tst_talosctl PROPERTIES LABELS conformance SKIP_RETURN_CODE 77 ENVIRONMENT
     "CASTELLO_SOURCE_DIR=${CMAKE_SOURCE_DIR};CASTELLO_BINARY_DIR=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/acceptance")
 
+castello_add_test(tofu/tst_realtofu LINK castello_engine)
+set_tests_properties(tst_realtofu PROPERTIES LABELS conformance TIMEOUT 3600)
+add_test(NAME tst_tofulife COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tofu/tst_tofulife.py)
+set_tests_properties(tst_tofulife PROPERTIES LABELS conformance TIMEOUT 3600 SKIP_RETURN_CODE 77 ENVIRONMENT
+    "CASTELLO_SOURCE_DIR=${CMAKE_SOURCE_DIR};CASTELLO_BINARY_DIR=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/acceptance")
+
 add_test(NAME tst_fluxtypes
     COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/fluxtypes/readmanifests.py ${CMAKE_SOURCE_DIR}/tests/data/generate)
 set_tests_properties(tst_fluxtypes PROPERTIES LABELS conformance SKIP_RETURN_CODE 77)

@@ -12,6 +12,28 @@ fetch_from_conda_forge() {
         say "talosctl, age 1.3, Kubernetes' servers, etcd and Helm 4 come by micromamba, or put them into $cache_dir/bin; without them their tests are skipped"
 }
 
+# The same for OpenTofu. Its provider for Proxmox VE wants a newer Go than the reference system has.
+fetch_opentofu() {
+    [ -x "$cache_dir/tofu/bin/tofu" ] || micromamba create -y -q -p "$cache_dir/tofu" -c conda-forge opentofu=1.11.5 >&2 ||
+        say "OpenTofu comes by micromamba, or put it into $cache_dir/bin"
+    local name module=github.com/bpg/terraform-provider-proxmox@v0.111.1
+    [ -x "$cache_dir/bin/terraform-provider-proxmox" ] || (
+        say "Building $module"
+        cd / && go mod download "$module" && cd "$(go env GOMODCACHE)/$module" &&
+            CGO_ENABLED=0 go build -o "$cache_dir/bin/terraform-provider-proxmox" .
+    ) >&2 || true
+    for name in proxmox talos sops; do
+        [ -x "$cache_dir/bin/terraform-provider-$name" ] ||
+            say "Put terraform-provider-$name, in the version of resources/tofu/versions.tf, into $cache_dir/bin; without it the tests of OpenTofu are skipped"
+    done
+}
+
+bench_tofu() {
+    build_here dev castello # the time is the lab's, not the processor's
+    PATH=$cache_dir/bin:$cache_dir/tofu/bin:$PATH CASTELLO_SOURCE_DIR=$source_dir CASTELLO_BINARY_DIR=$source_dir/build/dev \
+        PYTHONPATH=$source_dir/tests/acceptance:$source_dir/tests/conformance/tofu python3 -B "$source_dir/tests/bench/tofubench.py"
+}
+
 # Builds a Go program below tests/conformance: NAME FOLDER PACKAGE.
 build_real() {
     [ "$cache_dir/bin/$1" -nt "$source_dir/tests/conformance/$2/go.sum" ] && return
@@ -41,7 +63,11 @@ install_age_for_the_web() {
 conformance_here() {
     build_here dev
     cd "$source_dir" || exit
-    export PATH=$cache_dir/bin:$cache_dir/peers/bin:$PATH CASTELLO_CONFORMANCE=1
+    export PATH=$cache_dir/bin:$cache_dir/peers/bin:$cache_dir/tofu/bin:$PATH CASTELLO_CONFORMANCE=1
+    if [ "${1:-}" = tofu ]; then
+        ctest --preset dev --parallel "$jobs" -R '^tst_(realtofu|tofulife)$' "${@:2}"
+        return
+    fi
     command -v sops >/dev/null || {
         say "Building sops $sops_version"
         GOBIN=$cache_dir/bin GOTOOLCHAIN=local go install "github.com/getsops/sops/v3/cmd/sops@$sops_version" >&2 ||

@@ -44,8 +44,8 @@ public:
         m_castle.providers.insert(u"home"_s, home);
         m_castle.groups = {controlPlaneGroup(), workerGroup()};
         m_castle.components.longhorn = Longhorn {};
-        m_castle.gitops.infrastructure
-            = GitRepository {u"ssh://git@github.com/tazlab/ephemeral-castle"_s, u"main"_s, {}};
+        m_castle.gitops.infrastructure = InfrastructureRepository {
+            {u"ssh://git@github.com/tazlab/ephemeral-castle"_s, u"main"_s, {}}};
         m_castle.gitops.workloads = GitRepository {
             u"ssh://git@github.com/tazlab/tazlab-k8s"_s, u"main"_s, u"clusters/tazlab"_s};
     }

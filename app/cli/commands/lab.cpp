@@ -1,9 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
+#include "backends/engine/files/filewriter.h"
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/secrets/keystores/keystore.h"
 #include "model/base/text.h"
+
+#include <QProcess>
 
 namespace castello::cli {
 
@@ -103,6 +107,45 @@ Async<int> labStop(Arguments, const Console *console, std::stop_token stop)
     CASTELLO_CO_CHECK(lab->stop(stop));
     console->print(Text::tr("The lab has ended."));
     co_return 0;
+}
+
+Async<int> labExec(Arguments arguments, const Console *, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
+    CASTELLO_CO_TRY(credentials, lab.credentials(stop));
+    CASTELLO_CO_TRY(identity, lab.readSecret(kOperatorIdentityName, stop));
+    const QString authority = labFolder() + "/authority.pem"_L1;
+    if (const auto written = writeWhole(authority, credentials.authority); !written) {
+        co_return std::unexpected(written.error());
+    }
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const QString &name : {u"HTTPS_PROXY"_s, u"https_proxy"_s}) {
+        environment.insert(name, credentials.proxyUrl);
+    }
+    // What would lead past the lab, or come with a real token.
+    for (const QString &name : environment.keys()) {
+        if (name.compare("NO_PROXY"_L1, Qt::CaseInsensitive) == 0
+            || name.startsWith("PROXMOX_VE_"_L1) || name == u"TF_VAR_proxmox_tokens") {
+            environment.remove(name);
+        }
+    }
+    environment.insert(u"SSL_CERT_FILE"_s, authority);
+    environment.insert(
+        u"PROXMOX_VE_API_TOKEN"_s, QString::fromUtf8(credentials.tofuToken.reveal()));
+    environment.insert(u"SOPS_AGE_KEY"_s, QString::fromUtf8(identity.value_or(Secret()).reveal()));
+    environment.insert(u"TF_VAR_in_lab"_s, u"true"_s);
+    QProcess process;
+    process.setProcessEnvironment(environment);
+    process.setProcessChannelMode(QProcess::ForwardedChannels);
+    process.setInputChannelMode(QProcess::ForwardedInputChannel);
+    process.start(arguments.positional.first(), arguments.positional.mid(1));
+    if (!process.waitForStarted()) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("%1 cannot be started; is it installed?").arg(process.program()),
+            process.errorString());
+    }
+    process.waitForFinished(-1); // it hears Ctrl+C itself, and ends in order
+    co_return process.exitStatus() == QProcess::NormalExit ? process.exitCode() : 1;
 }
 
 Async<int> labAddVm(Arguments arguments, const Console *console, std::stop_token stop)

@@ -4,6 +4,7 @@
 
 #include "app/panels/text/showntext.h"
 #include "model/base/text.h"
+#include "model/generate/tofu/tofuproject.h"
 
 namespace castello {
 
@@ -73,11 +74,13 @@ FileContent diskDifference(
     const GeneratedFile *file = state.preview.find(path);
     const BaselineFile disk = state.disk->value(path);
     const bool isThere = state.disk->contains(path);
+    const QString command
+        = path.startsWith(kTofuFolder) ? u"castello export tofu"_s : u"castello generate"_s;
     if (file != nullptr && file->sensitivity == Sensitivity::Secret) {
         return onlyNote(isThere
                 ? Text::tr("%1 is encrypted, so it cannot be compared here.").arg(disk.where)
-                : Text::tr("Not on disk yet. “castello generate” writes it, encrypted, to %1.")
-                      .arg(diskPath(input, state.preview, *file)));
+                : Text::tr("Not on disk yet. “%1” writes it, encrypted, to %2.")
+                      .arg(command, diskPath(input, state.preview, *file)));
     }
     if (state.changeOf(path, Baseline::Disk) == ChangeMark::None) {
         return onlyNote(Text::tr("No difference: %1 is as shown here.").arg(disk.where));
@@ -85,8 +88,8 @@ FileContent diskDifference(
     FileContent content = difference(state.difference(path, Baseline::Disk));
     content.note = isThere || file == nullptr
         ? disk.where
-        : Text::tr("Not on disk yet. “castello generate” writes it to %1.")
-              .arg(diskPath(input, state.preview, *file));
+        : Text::tr("Not on disk yet. “%1” writes it to %2.")
+              .arg(command, diskPath(input, state.preview, *file));
     return content;
 }
 

@@ -4,6 +4,7 @@
 
 #include "app/run/deployedsnapshot.h"
 #include "backends/engine/files/filewriter.h"
+#include "model/generate/tofu/tofuproject.h"
 
 #include <QDir>
 #include <QFile>
@@ -96,8 +97,9 @@ QString diskPath(const PreviewInput &input, const Preview &preview, const Genera
     if (file.path == preview.castleFile) {
         return input.castleFile;
     }
-    const QDir generated(QFileInfo(input.castleFile).absolutePath() + "/generated"_L1);
-    return generated.filePath(writtenPath(file));
+    const QString beside = QFileInfo(input.castleFile).absolutePath();
+    const bool isOfTofu = file.path.startsWith(kTofuFolder);
+    return QDir(isOfTofu ? beside : beside + "/generated"_L1).filePath(writtenPath(file));
 }
 
 PreviewState makePreviewState(const PreviewInput &input)

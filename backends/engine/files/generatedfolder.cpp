@@ -76,7 +76,7 @@ Result<FolderFindings> updateGeneratedFolder(const QString &folder,
     const FileEncryption &encryption)
 {
     const QDir root(folder);
-    const QString list = kLists + castle.toString(QUuid::WithoutBraces) + ".sha256"_L1;
+    const QString list = writtenListOf(castle);
     const Sums before = readSums(root.filePath(list));
     Sums after;
     QList<GeneratedFile> ours;
@@ -121,6 +121,18 @@ Result<FolderFindings> updateGeneratedFolder(const QString &folder,
         .and_then([&](const QStringList &) { return writeGeneratedFiles(folder, ours, {}); })
         .and_then([&](const QStringList &) { return writeSums(root, list, after); })
         .transform([&](const QStringList &) { return findings; });
+}
+
+QString writtenListOf(const QUuid &castle)
+{
+    return kLists + castle.toString(QUuid::WithoutBraces) + ".sha256"_L1;
+}
+
+bool isAsWritten(const QString &folder, const QUuid &castle, const QString &path)
+{
+    const QDir root(folder);
+    return readSums(root.filePath(writtenListOf(castle)))
+        .contains({path, sumOf(textOf(root.filePath(path)))});
 }
 
 } // namespace castello

@@ -26,4 +26,10 @@ struct FolderFindings
     const QList<GeneratedFile> &files,
     const FileEncryption &encryption);
 
+/// Where that folder says what was written, relative to it.
+[[nodiscard]] QString writtenListOf(const QUuid &castle);
+
+/// Whether the file is as updateGeneratedFolder left it.
+[[nodiscard]] bool isAsWritten(const QString &folder, const QUuid &castle, const QString &path);
+
 } // namespace castello

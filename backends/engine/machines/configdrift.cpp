@@ -4,6 +4,7 @@
 
 #include "backends/async/lanes.h"
 #include "model/generate/talos/schematic.h"
+#include "model/generate/tofu/tofuproject.h"
 #include "model/plan/ownership.h"
 
 namespace castello {
@@ -70,7 +71,10 @@ Async<Comparison> compareConfig(
     const auto claim = cluster->vms.value(machine.id).claim;
     const QString &wanted = cluster->castle.versions.kubernetes;
     auto config = cluster->machineConfig(machine, KubernetesVersions().orElse(wanted));
-    if (!claim || !claim->hasConfig() || !config) {
+    // OpenTofu notes no digest, and gives the config that we would: the machine is the judge.
+    const bool isOfTofu
+        = claim && !claim->hasConfig() && answers && isMadeByTofu(cluster->vms.value(machine.id));
+    if (!claim || !(claim->hasConfig() || isOfTofu) || !config) {
         co_return Comparison {}; // it gets its config yet, or nobody knows what it was given
     }
     const QString text = QString::fromUtf8(config->content);
@@ -86,7 +90,7 @@ Async<Comparison> compareConfig(
     } else if (!hasPinnedImages) {
         configured = kubernetesVersionsIn(text);
     }
-    const bool isAsNoted = configDigestOf(config->content) == claim->configDigest;
+    const bool isAsNoted = isOfTofu || configDigestOf(config->content) == claim->configDigest;
     const Config asNoted = isAsNoted ? Config::Current : Config::Outdated;
     if (!answers) {
         co_return Comparison {

@@ -50,7 +50,7 @@ Redaction::Redaction(Castle castle)
             redactPatches(machine.patches);
         }
     }
-    const auto hideRemote = [this](std::optional<GitRepository> &repository, const QString &name) {
+    const auto hideRemote = [this](auto &repository, const QString &name) {
         if (repository) {
             replace(repository->remote,
                 (repository->remote.startsWith(u"ssh") ? u"ssh://git@"_s : u"https://"_s)

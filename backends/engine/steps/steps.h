@@ -89,6 +89,9 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 [[nodiscard]] Async<QString> keepCertificates(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+/// Holds nothing up: what goes wrong is a warning.
+[[nodiscard]] Async<QString> renewTofu(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // longhornremoval.cpp
 [[nodiscard]] Async<QString> removeLonghorn(

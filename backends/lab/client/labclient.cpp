@@ -79,6 +79,8 @@ Async<LabCredentials> LabClient::credentials(std::stop_token stop) const
     credentials.user = answer[u"user"_s].toString();
     credentials.password = Secret(answer[u"password"_s].toString().toLatin1());
     credentials.factoryUrl = answer[u"factoryUrl"_s].toString();
+    credentials.tofuToken = Secret(answer[u"tofuToken"_s].toString().toLatin1());
+    credentials.proxyUrl = answer[u"proxyUrl"_s].toString();
     co_return credentials;
 }
 

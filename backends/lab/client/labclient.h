@@ -26,6 +26,8 @@ struct LabCredentials
     QString user; ///< the token's, who may log in as well
     Secret password;
     QString factoryUrl;
+    Secret tofuToken {}; ///< with the rights that OpenTofu needs
+    QString proxyUrl {}; ///< by which other programs reach its machines
 };
 
 struct LabStorage

@@ -6,6 +6,7 @@ target_sources(castello_lab_guests PRIVATE
     config/documentkinds.cpp
     config/machineconfig.cpp
     config/pullsettings.cpp
+    blockdisks.cpp
     endpoint.cpp
     flux/certmanager.cpp
     flux/charts.cpp

@@ -67,6 +67,23 @@ void GuestPark::destroyed(int vmid)
     dropEmptyClusters();
 }
 
+std::optional<GuestAgentInfo> GuestPark::agent(int vmid) const
+{
+    using enum TalosMachine::Stage;
+    const auto found = m_machines.find(vmid);
+    const TalosMachine *machine = found == m_machines.end() ? nullptr : found->second.get();
+    if (machine == nullptr || (machine->stage() != Maintenance && machine->stage() != Running)
+        || !machine->image().extensions.contains(u"siderolabs/qemu-guest-agent")) {
+        return std::nullopt;
+    }
+    GuestAgentInfo guest {machine->hostname(), machine->hardware().interfaces};
+    guest.systemVersion = machine->image().version;
+    if (!guest.interfaces.isEmpty()) {
+        guest.interfaces.first().address = machine->address();
+    }
+    return guest;
+}
+
 // Source: Talos v1.14 machined, Sequencer.Shutdown and CordonAndDrainNode; the agent is an
 // extension of it that asks for a shutdown without force.
 bool GuestPark::isHeldUp(int vmid, std::chrono::milliseconds since) const

@@ -50,6 +50,9 @@ public:
     void poweredOn(const GuestHardware &hardware) override;
     void poweredOff(int vmid) override;
     void destroyed(int vmid) override;
+    /// That of the extension, from maintenance on. Source: siderolabs/extensions,
+    /// guest-agents/qemu-guest-agent.
+    [[nodiscard]] std::optional<GuestAgentInfo> agent(int vmid) const override;
     /// Talos clears its machine of pods first, unless it hears of the shutdown by ACPI.
     [[nodiscard]] bool isHeldUp(int vmid, std::chrono::milliseconds since) const override;
 

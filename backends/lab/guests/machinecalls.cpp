@@ -5,7 +5,9 @@
 #include "backends/lab/guests/etcdcalls.h"
 #include "backends/lab/guests/guestpark.h"
 #include "backends/lab/guests/upgradecalls.h"
+#include "model/text/linediff.h"
 #include "model/yaml/yamlemitter.h"
+#include "model/yaml/yamlreader.h"
 
 #include <QUuid>
 #include <QVersionNumber>
@@ -58,23 +60,35 @@ bool isAtLeast(const QString &version, const QVersionNumber &least)
     return QVersionNumber::fromString(QStringView(version).mid(1)) >= least;
 }
 
-/// The lines in which two configurations differ, in the order of a diff.
+YamlValue withSortedKeys(const YamlValue &value)
+{
+    if (value.isScalar()) {
+        return value;
+    }
+    YamlValue sorted = value.isMapping() ? YamlValue::mapping() : YamlValue::sequence();
+    QList<YamlValue::Entry> entries = value.entries();
+    std::ranges::sort(entries, {}, &YamlValue::Entry::key);
+    for (const YamlValue::Entry &entry : std::as_const(entries)) {
+        sorted.insert(entry.key, withSortedKeys(entry.value));
+    }
+    for (const YamlValue &item : value.items()) {
+        sorted.append(withSortedKeys(item));
+    }
+    return sorted;
+}
+
+/// Talos writes both anew before it compares them: quotes, comments and the order of keys do not
+/// count, that of documents does. Source: Talos v1.13 pkg/machinery/config/configdiff.
 QString difference(QByteArrayView before, QByteArrayView after)
 {
-    const QStringList old = QString::fromUtf8(before).split(u'\n');
-    const QStringList recent = QString::fromUtf8(after).split(u'\n');
-    QStringList lines;
-    for (const QString &line : old) {
-        if (!recent.contains(line)) {
-            lines << u'-' + line;
-        }
-    }
-    for (const QString &line : recent) {
-        if (!old.contains(line)) {
-            lines << u'+' + line;
-        }
-    }
-    return lines.isEmpty() ? u"No changes."_s : lines.join(u'\n');
+    const auto anew = [](QByteArrayView text) {
+        QList<YamlValue> documents
+            = readYamlDocuments(text.toByteArray()).value_or(QList<YamlValue>());
+        std::ranges::transform(documents, documents.begin(), withSortedKeys);
+        return emitYamlDocuments(documents, {.indent = 4});
+    };
+    const QByteArray lines = unifiedDiff(diffLines(anew(before), anew(after)));
+    return lines.isEmpty() ? u"No changes."_s : QString::fromUtf8("--- a\n+++ b\n" + lines);
 }
 
 /// What the machine makes of the mode that it is asked for.

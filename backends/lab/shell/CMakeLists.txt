@@ -14,6 +14,7 @@ target_sources(castello_lab_shell PRIVATE
     drills.cpp
     githost.cpp
     lablog.cpp
+    labproxy.cpp
     labservers.cpp
     labshell.cpp
     labtemplate.cpp

@@ -8,6 +8,7 @@
 #include "backends/lab/guests/flux/fluxrelease.h"
 #include "backends/lab/shell/drills.h"
 
+#include <QCoreApplication>
 #include <QDateTime>
 #include <QJsonDocument>
 #include <QTimeZone>
@@ -81,6 +82,10 @@ LabShell::LabShell(double speed, PveRelease release, QString repositories)
     , m_repositories(std::move(repositories))
     , m_tokenSecret(freshSecret())
     , m_password(freshSecret())
+    , m_proxy([this](const QString &host, quint16 port) {
+        m_lastRequest.start();
+        return portFor(host, port);
+    })
 {
     m_timer.setInterval(kStep);
     connect(&m_timer, &QTimer::timeout, this, &LabShell::advance);
@@ -100,6 +105,11 @@ Result<void> LabShell::start()
         });
     if (!servers) {
         return std::unexpected(servers.error());
+    }
+    if (!m_proxy.listen(QHostAddress::LocalHost)) {
+        return failure(ErrorCode::Unexpected,
+            QCoreApplication::translate(
+                "castello::Lab", "The lab cannot open a port on this computer."));
     }
     m_servers = std::move(*servers);
     showCertificates();
@@ -129,6 +139,7 @@ void LabShell::makeUniverse()
     m_universe->world.release = m_release;
     m_face = std::make_unique<GuestFace>(m_universe->guests, m_universe->wires);
     m_universe->world.access.addToken(labToken(), m_tokenSecret);
+    m_universe->world.access.addToken(labTofuToken(), m_tokenSecret);
     m_universe->world.access.users[labUser().user].password = m_password;
     m_universe->world.tickets = Tickets(freshSecret());
     if (m_servers) {
@@ -265,20 +276,27 @@ QList<IpAddress> LabShell::addressesOf(const QString &host) const
     return addresses;
 }
 
+std::optional<quint16> LabShell::portFor(const QString &host, quint16 port) const
+{
+    const bool isOwn = host == u"127.0.0.1" || host == u"localhost";
+    if (isOwn && (port == m_servers->apiPort() || port == m_servers->factoryPort())) {
+        return port;
+    }
+    for (const IpAddress &address : addressesOf(host)) {
+        if (const auto found = m_universe->wires.find(address, port)) {
+            return found;
+        }
+    }
+    return std::nullopt;
+}
+
 QJsonObject LabShell::resolve(const QJsonObject &request)
 {
     const QString host = request[u"host"_s].toString();
     const auto port = quint16(request[u"port"_s].toInt());
-    const bool isOwn = host == u"127.0.0.1" || host == u"localhost";
-    if (isOwn && (port == m_servers->apiPort() || port == m_servers->factoryPort())) {
-        return {{u"port"_s, port}};
-    }
-    for (const IpAddress &address : addressesOf(host)) {
-        if (const auto found = m_universe->wires.find(address, port)) {
-            return {{u"port"_s, *found}};
-        }
-    }
-    return failed(u"Nobody listens at %1 port %2 in the lab."_s.arg(host).arg(port));
+    const auto found = portFor(host, port);
+    return found ? QJsonObject {{u"port"_s, *found}}
+                 : failed(u"Nobody listens at %1 port %2 in the lab."_s.arg(host).arg(port));
 }
 
 QJsonObject LabShell::credentials(const QJsonObject &)
@@ -288,6 +306,8 @@ QJsonObject LabShell::credentials(const QJsonObject &)
         {u"fingerprint"_s, m_servers->fingerprint()},
         {u"authority"_s, QString::fromLatin1(m_servers->authority())},
         {u"token"_s, token},
+        {u"tofuToken"_s, QString(labTofuToken().toString() + u'=' + token.section(u'=', 1))},
+        {u"proxyUrl"_s, u"http://127.0.0.1:%1"_s.arg(m_proxy.serverPort())},
         {u"user"_s, labUser().user},
         {u"password"_s, QString::fromUtf8(m_password.reveal())},
         {u"factoryUrl"_s, m_servers->factoryUrl()}};

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/lab/guests/face/guestface.h"
+#include "backends/lab/shell/labproxy.h"
 #include "backends/lab/shell/labservers.h"
 #include "backends/lab/shell/requesttally.h"
 #include "backends/lab/shell/universe.h"
@@ -61,6 +62,7 @@ private:
     /// A name leads to the control planes of the cluster that is reached by it, as the records do
     /// that a person keeps.
     [[nodiscard]] QList<IpAddress> addressesOf(const QString &host) const;
+    [[nodiscard]] std::optional<quint16> portFor(const QString &host, quint16 port) const;
     [[nodiscard]] QJsonObject resolve(const QJsonObject &request);
     [[nodiscard]] QJsonObject credentials(const QJsonObject &request);
     [[nodiscard]] QJsonObject furnishWorld(const QJsonObject &request);
@@ -89,6 +91,7 @@ private:
     std::unique_ptr<Universe> m_universe;
     std::unique_ptr<GuestFace> m_face; ///< the sockets of this universe's guests
     std::unique_ptr<LabServers> m_servers;
+    LabProxy m_proxy;
     QMap<QString, Secret> m_secrets;
     QStringList m_castles;
     QList<FaultRule> m_faults;

@@ -98,7 +98,8 @@ QString addTemplate(World &world, const QJsonObject &request)
         = addVolume(world, *storage, storage->cloudInitName(vm.vmid), vm.vmid, 4 * kMebibyte, {})
         + u",media=cdrom"_s;
     completeNewConfig(world, vm.config);
-    for (const Identity &who : {labUser(), labToken()}) {
+    for (const Identity &who :
+        {labUser(), labToken(), Identity {labTofuToken().user, {}}, labTofuToken()}) {
         world.access.grant(who, u"/vms/%1"_s.arg(vm.vmid), {u"VM.Audit"_s, u"VM.Clone"_s});
     }
     world.vms.emplace(vm.vmid, std::move(vm));

@@ -24,11 +24,19 @@ QStringList strings(const QJsonValue &value)
     return list;
 }
 
+void grantToTofu(World &world, const QString &path, const QStringList &privileges)
+{
+    const QStringList known = world.release.inItsWords(privileges);
+    world.access.grant({labTofuToken().user, {}}, path, known);
+    world.access.grant(labTofuToken(), path, known);
+}
+
 void grant(World &world, const QString &path, const QStringList &privileges)
 {
     const QStringList known = world.release.inItsWords(privileges);
     world.access.grant(labUser(), path, known);
     world.access.grant(labToken(), path, known);
+    grantToTofu(world, path, privileges);
 }
 
 /// `{name, content: […], shared}`; what is shared once stays so.
@@ -54,6 +62,7 @@ void addStorage(World &world, Host &host, const QJsonValue &request)
     if (holdsFiles) {
         grant(
             world, u"/storage/"_s + name, {u"Datastore.AllocateTemplate"_s, u"Datastore.Audit"_s});
+        grantToTofu(world, u"/storage/"_s + name, {u"Datastore.Allocate"_s});
     }
 }
 
@@ -90,6 +99,11 @@ Identity labUser()
 Identity labToken()
 {
     return {u"castello@pve"_s, u"lab"_s};
+}
+
+Identity labTofuToken()
+{
+    return {u"castello-tofu@pve"_s, u"lab"_s};
 }
 
 QString furnish(World &world, const QJsonObject &request)
@@ -129,6 +143,7 @@ QString furnish(World &world, const QJsonObject &request)
     grant(world, u"/sdn/zones/localnetwork"_s, {u"SDN.Use"_s, u"SDN.Audit"_s});
     grant(world, u"/mapping"_s, {u"Mapping.Use"_s}); // custom CPU models
     grant(world, u"/nodes"_s, {u"Sys.Audit"_s, u"Sys.AccessNetwork"_s});
+    grantToTofu(world, u"/vms"_s, {u"VM.Config.Options"_s});
     for (const QJsonValue entry : request[u"templates"_s].toArray()) {
         if (const QString error = addTemplate(world, entry.toObject()); !error.isEmpty()) {
             return error;

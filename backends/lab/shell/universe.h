@@ -35,6 +35,8 @@ public:
 /// Whose rights the lab hands out: one user with one token.
 [[nodiscard]] Identity labUser();
 [[nodiscard]] Identity labToken();
+/// Of another user, with the rights of `castello provider commands --for tofu`.
+[[nodiscard]] Identity labTofuToken();
 
 /// Puts in what a castle needs, generously, as often as one likes: `{hosts: [{name}], storages:
 /// [{name, content: [..], shared: false}], bridges: [..], pools: [..], templates: [as

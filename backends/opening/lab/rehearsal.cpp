@@ -39,6 +39,7 @@ Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std
     CASTELLO_CO_TRY(credentials, lab.credentials(stop));
     const TlsTrust factoryTrust {GivenAuthorities {credentials.authority}, kLoopback, {}};
     const QUrl releases(credentials.factoryUrl + "/flux"_L1);
+    site->labServers = {credentials.url, credentials.factoryUrl};
     if (const auto set
         = setSources(*site, {QUrl(credentials.factoryUrl), factoryTrust}, {releases, factoryTrust});
         !set) {

@@ -101,7 +101,9 @@ QString HclParser::escape()
         refuse(ImportText::tr("n, r, t, u, \" or \\ after the \\"));
     }
     advance(2 + digits);
-    return isCode ? QString::fromUcs4(&code, 1) : QString(QStringView(u"\n\r\t\"\\")[simple]);
+    // Not QString::fromUcs4, which drops U+FEFF.
+    return isCode ? QStringView(QChar::fromUcs4(code)).toString()
+                  : QString(QStringView(u"\n\r\t\"\\")[simple]);
 }
 
 /// Up to the next `${` or `%{`, or the template's end. `~` takes blanks of one line only.

@@ -13,6 +13,7 @@ target_sources(castello_model PRIVATE
     proxmoxkind.cpp
     proxmoxplanner.cpp
     proxmoxrules.cpp
+    proxmoxtofu.cpp
     talosimage.cpp
     templaterules.cpp
     vmdrift.cpp

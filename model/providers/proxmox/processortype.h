@@ -6,6 +6,9 @@
 
 namespace castello {
 
+/// Of a VM whose castle names none: the API's own default cannot run Talos.
+inline constexpr QLatin1StringView kUsualProcessor {"x86-64-v2-AES"};
+
 /// A VM's processor in one writing, `host,flags=+aes;+pcid`, so that two can be compared: Proxmox
 /// takes the type with or without its key (`cputype=host`), and everything else in any order.
 /// Source: qemu-server 9.2 PVE::QemuServer::CPUConfig, its property string.

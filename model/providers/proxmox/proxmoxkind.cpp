@@ -9,6 +9,7 @@
 #include "model/providers/proxmox/proxmoxkeys.h"
 #include "model/providers/proxmox/proxmoxplanner.h"
 #include "model/providers/proxmox/proxmoxrules.h"
+#include "model/providers/proxmox/proxmoxtofu.h"
 
 namespace castello {
 
@@ -69,6 +70,7 @@ const ProviderKind *ProxmoxSettings::kind()
         .usualSettings = [](const Castle &it) { return ProviderSettings(usualProvider(it)); },
         .fitGroup = fitVmids,
         .preferredId = preferredVmid,
+        .addToTofu = addProxmoxToTofu,
     };
     return &proxmox;
 }

@@ -56,6 +56,7 @@ private Q_SLOTS:
     void areHiddenAgain_data();
     void areHiddenAgain();
     void leaveByNoClipboard();
+    void anOpenTofuProjectHasThemEncrypted();
     void areWrittenNowhere();
     void theKubeconfigIsForItsOwnerOnly();
 
@@ -179,6 +180,19 @@ void TestRevealedSecrets::leaveByNoClipboard()
     QVERIFY(question);
     question->reject();
     QCOMPARE(clipboard->text(), u"before"_s);
+}
+
+/// The next test looks into it, too.
+void TestRevealedSecrets::anOpenTofuProjectHasThemEncrypted()
+{
+    m_window->actionRegistry()->action(u"file.exportTofu"_s)->trigger();
+    auto *dialog = m_window->findChild<QFileDialog *>(u"tofuDialog"_s);
+    QVERIFY(dialog);
+    Q_EMIT dialog->fileSelected(m_home->filePath(u"my project"_s));
+    dialog->reject();
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(m_home->filePath(u"my project/takeover.tf"_s)), kLong);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        QFile::exists(m_home->filePath(u"my project/talos/secrets.sops.yaml"_s)), kLong);
 }
 
 /// Logs, journals, autosaved work, snapshots of deploys, the lab's repositories.

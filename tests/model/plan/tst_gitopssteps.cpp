@@ -127,7 +127,8 @@ void TestGitOpsSteps::whatCannotBeReadIsSaid()
 void TestGitOpsSteps::everyChangeIsKept()
 {
     Castle castle = makeCastle();
-    castle.gitops.infrastructure = GitRepository {u"ssh://git@host/a/b"_s, u"main"_s, {}};
+    castle.gitops.infrastructure
+        = InfrastructureRepository {{u"ssh://git@host/a/b"_s, u"main"_s, {}}};
     ObservedWorld world = healthyWorld(castle);
     QVERIFY(deploy(castle, world).isEmpty());
     vmNamed(world, u"worker-1"_s).memory = Mebibytes::fromGibibytes(8);

@@ -120,6 +120,7 @@ public:
         case StepKind::ReserveVolumes:
         case StepKind::AwaitBackupTarget:
         case StepKind::RestoreVolume:
+        case StepKind::RenewTofu: // no castle here has a project
         case StepKind::ListVolumes:
             RC_ASSERT(world.isKubernetesReachable);
             break;

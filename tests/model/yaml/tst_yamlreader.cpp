@@ -139,6 +139,8 @@ void TestYamlReader::refuses_data()
     row("a duplicate key inside", "x: {a: 1, a: 2}\n", 1, 11, u"twice"_s);
     row("a duplicate key, once quoted", "a: 1\n'a': 3\n", 2, 1, u"twice"_s);
     row("a merge key", "a: &x {b: 1}\nc:\n  <<: *x\n", 3, 3, u"Merging"_s);
+    row("a double quote that is never closed", "id: \"x\\\"\nname: y\n", 1, 5, u"never closed"_s);
+    row("a single quote that is never closed", "id: 'x''\nname: y\n", 1, 5, u"never closed"_s);
     row("a number as key", "42: x", 1, 1, u"in quotes"_s);
     row("a boolean as key", "a: {true: x}", 1, 5, u"in quotes"_s);
     row("null as key", "~: x", 1, 1, u"key"_s);

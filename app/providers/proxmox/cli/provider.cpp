@@ -135,7 +135,8 @@ Async<int> providerCommands(Arguments arguments, const Console *console, std::st
     if (!opened) {
         co_return std::unexpected(opened.error());
     }
-    const QString token = arguments.positional.value(1, kUsualToken);
+    const QString token = arguments.positional.value(
+        1, arguments.isForTofu ? u"castello-tofu@pve!tofu"_s : QString(kUsualToken));
     if (!isTokenName(token)) {
         co_return failure(ErrorCode::InvalidInput,
             Text::tr("“%1” names no token; write USER@REALM!NAME, like %2")
@@ -151,7 +152,8 @@ Async<int> providerCommands(Arguments arguments, const Console *console, std::st
             token,
             {},
             {},
-            rightsOnCpuModels(opened->castle, key, std::nullopt));
+            rightsOnCpuModels(opened->castle, key, std::nullopt)
+                + (arguments.isForTofu ? rightsOfTofu(provider) : QList<RequiredRight>()));
         for (const QString &command : commands) {
             console->print(command);
         }

@@ -63,9 +63,29 @@ void getVolumes(ApiCall &call)
     call.respond(dataResponse(volumes));
 }
 
+/// With the storage of the path before it, where it names none; empty when the call was refused.
+/// Source: pve-storage 9.1 PVE::API2::Storage::Content real_volume_id.
+QString volumeIdOf(ApiCall &call)
+{
+    const QString storage = call.value(u"storage"_s);
+    const QString volume = call.value(u"volume"_s);
+    if (!volume.contains(u':')) {
+        return storage + u':' + volume;
+    }
+    if (const QString named = volume.section(u':', 0, 0); named != storage) {
+        call.respond(verificationResponse(
+            {{u"volume"_s, u"storage ID mismatch (%1 != %2)\n"_s.arg(named, storage)}}));
+        return {};
+    }
+    return volume;
+}
+
 void getVolume(ApiCall &call)
 {
-    const QString volumeId = call.value(u"volume"_s);
+    const QString volumeId = volumeIdOf(call);
+    if (volumeId.isEmpty()) {
+        return;
+    }
     const Volume *volume = call.world->findVolume(call.host(), volumeId);
     const Storage *storage = storageOf(call);
     if (storage == nullptr) {
@@ -140,7 +160,10 @@ void importMetadata(ApiCall &call)
 void deleteVolume(ApiCall &call)
 {
     const QString path = u"/storage/"_s + call.value(u"storage"_s);
-    const QString volume = call.value(u"volume"_s);
+    const QString volume = volumeIdOf(call);
+    if (volume.isEmpty()) {
+        return;
+    }
     const Volume *known = call.world->findVolume(call.host(), volume);
     if (storageOf(call) == nullptr) {
         return;

@@ -197,11 +197,13 @@ void PveApi::answer(const ApiRequest &request, const ApiResponder &respond)
 
 PveApi::Match PveApi::match(const QByteArray &method, const QByteArray &path) const
 {
-    const QList<QByteArray> parts = path.split('/');
+    // Empty parts do not count. Source: pve-common PVE::RESTHandler find_handler.
+    QList<QByteArray> parts = path.split('/');
+    parts.removeAll(QByteArray());
     for (const ApiEndpoint &endpoint : m_endpoints) {
-        const QStringList pattern = endpoint.path.split(u'/');
+        const QStringList pattern = endpoint.path.split(u'/', Qt::SkipEmptyParts);
         // A volume's name holds a slash, raw or not: the last parameter takes the rest.
-        const bool takesRest = pattern.last() == u"{volume}";
+        const bool takesRest = pattern.endsWith("{volume}"_L1);
         if (endpoint.method != method
             || (parts.size() != pattern.size() && !(takesRest && parts.size() > pattern.size()))) {
             continue;

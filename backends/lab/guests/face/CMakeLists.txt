@@ -7,7 +7,7 @@ find_program(grpc_cpp_plugin grpc_cpp_plugin REQUIRED)
 set(proto_folder ${CMAKE_SOURCE_DIR}/backends/talos/proto)
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 set(generated_sources)
-foreach(name common machine state)
+foreach(name common machine state storage)
     set(outputs ${generated}/${name}.pb.cc ${generated}/${name}.grpc.pb.cc
         ${generated}/${name}.pb.h ${generated}/${name}.grpc.pb.h)
     add_custom_command(OUTPUT ${outputs}
@@ -44,6 +44,7 @@ target_sources(castello_lab_guests_face PRIVATE
     podstreams.cpp
     servercertificate.cpp
     stateservice.cpp
+    storageservice.cpp
     talosaccess.cpp
     talosserver.cpp
     upgradeservices.cpp)

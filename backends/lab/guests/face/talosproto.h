@@ -17,6 +17,7 @@
 #define machine castello_lab_machine
 #include "machine.grpc.pb.h"
 #include "state.grpc.pb.h"
+#include "storage.grpc.pb.h"
 #undef common
 #undef cosi
 #undef machine

@@ -54,6 +54,7 @@ TalosServer::TalosServer(GuestPark &park, const Endpoint &endpoint)
     , m_stateService(m_access)
     , m_imageService(m_access)
     , m_lifecycleService(m_access)
+    , m_storageService(m_access)
 { }
 
 TalosServer::~TalosServer()
@@ -75,6 +76,7 @@ bool TalosServer::listen(const std::shared_ptr<grpc::ServerCredentials> &credent
     builder.RegisterService(&m_stateService);
     builder.RegisterService(&m_imageService);
     builder.RegisterService(&m_lifecycleService);
+    builder.RegisterService(&m_storageService);
     m_server = builder.BuildAndStart();
     return m_server && m_port != 0;
 }

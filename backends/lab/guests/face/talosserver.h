@@ -5,6 +5,7 @@
 #include "backends/lab/guests/face/guestserver.h"
 #include "backends/lab/guests/face/machineservice.h"
 #include "backends/lab/guests/face/stateservice.h"
+#include "backends/lab/guests/face/storageservice.h"
 #include "backends/lab/guests/face/upgradeservices.h"
 
 #include <memory>
@@ -32,6 +33,7 @@ private:
     StateService m_stateService;
     ImageService m_imageService;
     LifecycleService m_lifecycleService;
+    StorageService m_storageService;
     int m_port = 0;
     std::unique_ptr<grpc::Server> m_server;
 };

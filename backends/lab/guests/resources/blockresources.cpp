@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/lab/guests/blockdisks.h"
 #include "backends/lab/guests/resources/families.h"
 #include "backends/lab/guests/talosmachine.h"
 
@@ -10,32 +11,6 @@ namespace castello::lab {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-struct BlockDisk
-{
-    QString device; ///< `sda`
-    QString drive; ///< `scsi0`
-    qint64 bytes = 0;
-    bool isSystem = false;
-};
-
-/// Disks in the order in which Linux names them: by the number of their SCSI target.
-QList<BlockDisk> blockDisks(const TalosMachine &machine)
-{
-    QList<BlockDisk> found;
-    const auto &disks = machine.hardware().disks;
-    for (auto it = disks.begin(); it != disks.end(); ++it) {
-        if (it.key().startsWith(u"scsi")) {
-            found.append({{}, it.key(), it.value().count << 20, it.key() == u"scsi0"});
-        }
-    }
-    std::ranges::sort(
-        found, {}, [](const BlockDisk &disk) { return QStringView(disk.drive).mid(4).toInt(); });
-    for (qsizetype i = 0; i < found.size(); ++i) {
-        found[i].device = u"sd"_s + QChar(u'a' + static_cast<char16_t>(i));
-    }
-    return found;
-}
 
 TalosResource volume(const QString &id, const QString &phase, const QString &location, qint64 bytes)
 {
@@ -52,7 +27,7 @@ TalosResource userVolume(const TalosMachine &machine, const UserVolume &wanted)
     if (wanted.isFolder) {
         return volume(wanted.id, u"ready"_s, u"/var/mnt/"_s + wanted.id.sliced(2), 0);
     }
-    for (const BlockDisk &disk : blockDisks(machine)) {
+    for (const BlockDisk &disk : blockDisks(machine.hardware())) {
         const bool isRightSize = disk.bytes >= wanted.atLeast && disk.bytes <= wanted.atMost;
         const bool isRightSlot = wanted.drive.isEmpty() || wanted.drive == disk.drive;
         if (!disk.isSystem && isRightSize && isRightSlot) {
@@ -70,7 +45,7 @@ TalosResource userVolume(const TalosMachine &machine, const UserVolume &wanted)
 QList<TalosResource> disks(const ResourceView &view)
 {
     QList<TalosResource> list;
-    for (const BlockDisk &disk : blockDisks(view.machine)) {
+    for (const BlockDisk &disk : blockDisks(view.machine.hardware())) {
         auto links = YamlValue::sequence(
             {u"/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_drive-%1"_s.arg(disk.drive)});
         list.append({u"runtime"_s,
@@ -94,7 +69,7 @@ QList<TalosResource> disks(const ResourceView &view)
 QList<TalosResource> systemDisks(const ResourceView &view)
 {
     QList<TalosResource> list;
-    for (const BlockDisk &disk : blockDisks(view.machine)) {
+    for (const BlockDisk &disk : blockDisks(view.machine.hardware())) {
         if (disk.isSystem) {
             list.append({u"runtime"_s,
                 u"SystemDisks.block.talos.dev"_s,

@@ -16,7 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kCpu = u"x86-64-v2-AES"_s; ///< the API's own default cannot run Talos
 constexpr auto kCpuType = "cputype="_L1; ///< may stand before the type
 
 PropertyString bare(const QString &value)
@@ -251,7 +250,7 @@ FormParameters createParameters(const VmSpec &spec)
         {u"start"_s, u"0"_s}, // a start inside create hides its failure
     };
     if (spec.proxmox.cpuType.isEmpty()) {
-        parameters.append({u"cpu"_s, kCpu});
+        parameters.append({u"cpu"_s, kUsualProcessor});
     }
     return parameters + hardwareParameters(spec) + networkCards(spec) + systemDisk(spec)
         + nameservers(spec) + dataDisks(spec);
@@ -292,7 +291,7 @@ FormParameters cloneConfigParameters(
         parameters.append({placeForCloudInit(taken), spec.diskStorage + u":cloudinit"_s});
     }
     if (spec.proxmox.cpuType.isEmpty() && clone.proxmox.cpuType.isEmpty()) {
-        parameters.append({u"cpu"_s, kCpu});
+        parameters.append({u"cpu"_s, kUsualProcessor});
     }
     return parameters + hardwareParameters(spec) + networkCards(spec) + nameservers(spec)
         + dataDisks(spec, taken);

@@ -61,4 +61,9 @@ using VnetZones = QMap<QString, QString>;
 [[nodiscard]] QList<RequiredRight> missingRights(
     const QList<RequiredRight> &required, const ProxmoxPermissions &permissions);
 
+/// What bpg's provider for OpenTofu asks for besides: it sets tags before a VM is in its pool, asks
+/// guest agents, and deletes the image. Source: qemu-server 9.2 PVE::API2::Qemu create_vm;
+/// pve-storage 9.1 PVE::API2::Storage::Content delete.
+[[nodiscard]] QList<RequiredRight> rightsOfTofu(const ProxmoxSettings &provider);
+
 } // namespace castello

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/files/tofu.h"
+#include "backends/engine/steps/steps.h"
+#include "model/base/text.h"
+
+namespace castello::steps {
+
+using namespace Qt::StringLiterals;
+
+Async<QString> renewTofu(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
+{
+    const auto renewed = co_await keepTofu(cluster->site, stop);
+    if (!renewed && renewed.error().code == ErrorCode::Cancelled) {
+        co_return std::unexpected(renewed.error());
+    }
+    if (!renewed) {
+        context->warn(Text::tr("the OpenTofu project was not renewed in Git: %1")
+                .arg(renewed.error().toString()));
+        co_return Text::tr("goes on without");
+    }
+    if (!renewed->leftAlone.isEmpty()) {
+        context->warn(Text::tr(
+            "somebody changed these files of the OpenTofu project, so they stay as they are: %1")
+                .arg(renewed->leftAlone.join(", "_L1)));
+    }
+    co_return renewed->folder;
+}
+
+} // namespace castello::steps

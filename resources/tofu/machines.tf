@@ -1,0 +1,93 @@
+# Every machine, worked out from the groups. UUIDs and MAC addresses are those that Castello gives,
+# so that both tools know the same machines.
+locals {
+  mebibytes = {
+    for size in toset(compact(flatten([
+      for group in var.groups : [
+        group.memory, group.system_disk, values(group.data_disks),
+        [for own in group.machines : [own.memory, own.system_disk]],
+      ]
+    ]))) : size => tonumber(regex("^[0-9]+", size)) * { MiB = 1, GiB = 1024, TiB = 1048576 }[regex("[MGT]iB$", size)]
+  }
+
+  # Both ends of every range of addresses, as numbers.
+  numbers = {
+    for address in toset(flatten([for group in var.groups : [for range in group.addresses : split("-", range)]])) :
+    address => !strcontains(address, ":") ? sum([for i, octet in split(".", address) : octet * pow(256, 3 - i)]) : parseint(join("", [
+      for part in compact(split(":", replace(address, "::", ":${join(":", [for i in range(8 - length(compact(split(":", address)))) : "0"])}:"))) :
+      substr("000${part}", -4, 4)
+    ]), 16)
+  }
+
+  places = merge([
+    for key, group in var.groups : {
+      for n in range(1, group.count + 1) : "${key}-${n}" => {
+        n     = n
+        group = group
+        own   = lookup(group.machines, "${key}-${n}", null)
+        found = lookup(var.found, "${key}-${n}", null)
+        uuid  = uuidv5(var.castle.id, "${coalesce(group.id, key)}/${n}")
+        addresses = {
+          for network, range in group.addresses :
+          network => cidrhost(strcontains(range, ":") ? "::/0" : "0.0.0.0/0", local.numbers[split("-", range)[0]] + n - 1)
+        }
+      } if !try(group.machines["${key}-${n}"].absent, false)
+    }
+  ]...)
+
+  hosts = {
+    for key, it in local.places :
+    key => split("/", coalesce(try(it.found.host, null), try(it.own.host, null), element(it.group.hosts, it.n - 1)))
+  }
+
+  machines = {
+    for key, it in local.places : coalesce(try(it.found.hostname, null), try(it.own.hostname, null), key) => {
+      group       = it.group
+      uuid        = it.uuid
+      server      = local.hosts[key][0]
+      host        = local.hosts[key][1]
+      vmid        = coalesce(try(it.found.vmid, null), split("-", it.group.vmids)[0] + it.n - 1)
+      cores       = coalesce(try(it.own.cores, null), it.group.cores)
+      cpu_type    = coalesce(try(it.found.cpu_type, null), it.group.cpu_type)
+      memory      = local.mebibytes[coalesce(try(it.own.memory, null), it.group.memory)]
+      system_disk = local.mebibytes[coalesce(try(it.own.system_disk, null), it.group.system_disk)]
+      least_sizes = try(it.found.disk_sizes, {})
+      patches     = concat(var.cluster.patches, it.group.patches, try(it.own.patches, []))
+
+      data_disks = [
+        for name, size in it.group.data_disks : {
+          name = name
+          size = local.mebibytes[size]
+          slot = try(it.found.disk_slots[name], it.group.disk_slots[name])
+        }
+      ]
+
+      # The first one is that on which the cluster talks.
+      cards = flatten([
+        for first in [true, false] : [
+          for network, address in it.addresses : {
+            key     = network
+            network = var.networks[network]
+            address = address
+            prefix  = split("/", var.networks[network].cidr)[1]
+            mac = join(":", [
+              for i, byte in regexall("..", substr(sha256("${it.uuid}/net${lookup(it.group.cards, network, 0)}"), 0, 12)) :
+              i > 0 ? byte : format("%02x", floor(parseint(byte, 16) / 4) * 4 + 2) # locally administered
+            ])
+            # Ends as the IPv4 address does: 192.168.1.151 has fd00:1::151.
+            ipv6 = var.networks[network].ipv6 == null ? null : cidrhost(var.networks[network].ipv6, parseint(join("", [
+              for octet in slice(split(".", address), floor(split("/", var.networks[network].cidr)[1] / 8), 4) : format("%04d", octet)
+            ]), 16))
+          } if first == (lookup(it.group.cards, network, 0) == 0)
+        ]
+      ])
+    }
+  }
+
+  control_planes = [for name, machine in local.machines : name if machine.group.role == "controlplane"]
+  endpoint_host  = coalesce(values(var.cluster.endpoint)...)
+  endpoint       = "https://${strcontains(local.endpoint_host, ":") ? "[${local.endpoint_host}]" : local.endpoint_host}:6443"
+
+  # Castello made and configured these.
+  left_to_castello = [for name, maker in var.taken_over : name if maker == "Castello"]
+}

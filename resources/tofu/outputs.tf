@@ -1,0 +1,36 @@
+output "endpoint" {
+  description = "Where Kubernetes' API answers."
+  value       = local.endpoint
+}
+
+output "machines" {
+  description = "Where Talos answers."
+  value       = { for name, machine in local.machines : name => machine.cards[0].address }
+
+  precondition {
+    condition = alltrue(flatten([
+      for group in var.groups : [
+        for range in group.addresses :
+        local.numbers[split("-", range)[0]] + group.count - 1 <= local.numbers[reverse(split("-", range))[0]]
+      ]
+    ]))
+    error_message = "A group has more machines than addresses: make its range larger."
+  }
+
+  precondition {
+    condition = alltrue([
+      for group in var.groups : split("-", group.vmids)[0] + group.count - 1 <= reverse(split("-", group.vmids))[0]
+    ])
+    error_message = "A group has more machines than VMIDs: make its range larger."
+  }
+
+  precondition {
+    condition = alltrue([
+      for used in [
+        flatten([for machine in local.machines : machine.cards[*].address]),
+        [for machine in local.machines : "${machine.server}/${machine.vmid}"],
+      ] : length(distinct(used)) == length(used)
+    ])
+    error_message = "Two machines would have the same address or VMID: keep the groups' ranges apart."
+  }
+}

@@ -1,0 +1,243 @@
+# The machines on one Proxmox VE server or cluster, and their Talos configs.
+provider "proxmox" {
+  alias     = "@NAME@"
+  endpoint  = var.proxmox[@KEY@].url
+  api_token = lookup(var.proxmox_tokens, @KEY@, null) # else PROXMOX_VE_API_TOKEN
+}
+
+locals {
+  on_@NAME@ = {
+    server   = var.proxmox[@KEY@]
+    machines = { for name, machine in local.machines : name => machine if machine.server == @KEY@ }
+    clones   = var.proxmox[@KEY@].template != null
+    installs = var.proxmox[@KEY@].template == null && var.proxmox[@KEY@].image == "iso"
+    image    = "${var.castle.name}-talos-${var.versions.talos}-${substr(local.schematic, 0, 12)}"
+  }
+}
+
+data "proxmox_virtual_environment_vms" "@NAME@_templates" {
+  count    = local.on_@NAME@.clones ? 1 : 0
+  provider = proxmox.@NAME@
+
+  filter {
+    name   = "template"
+    values = [true]
+  }
+}
+
+locals {
+  # Host → VMID
+  templates_on_@NAME@ = {
+    for vm in flatten(data.proxmox_virtual_environment_vms.@NAME@_templates[*].vms) : vm.node_name => vm.vm_id
+    if vm.name == local.on_@NAME@.server.template || tostring(vm.vm_id) == local.on_@NAME@.server.template
+  }
+}
+
+resource "proxmox_download_file" "@NAME@" {
+  provider = proxmox.@NAME@
+  for_each = toset([
+    for name, machine in local.on_@NAME@.machines : machine.host
+    if !local.on_@NAME@.clones && !contains(local.left_to_castello, name)
+  ])
+
+  node_name           = each.key
+  datastore_id        = local.on_@NAME@.server.storage.images
+  content_type        = local.on_@NAME@.installs ? "iso" : "import"
+  file_name           = "${local.on_@NAME@.image}.${local.on_@NAME@.installs ? "iso" : "qcow2"}"
+  url                 = "${trimsuffix(var.sources.image_factory, "/")}/image/${local.served_schematic}/${var.versions.talos}/nocloud-amd64.${local.on_@NAME@.installs ? "iso" : "qcow2"}"
+  overwrite           = false # its name says what is in it
+  overwrite_unmanaged = true  # one that an earlier state knew
+}
+
+resource "proxmox_virtual_environment_vm" "@NAME@" {
+  provider = proxmox.@NAME@
+  for_each = local.on_@NAME@.machines
+
+  name      = each.key
+  node_name = each.value.host
+  vm_id     = each.value.vmid
+  pool_id   = local.on_@NAME@.server.pool
+
+  # Castello knows its machines by UUID, tag and this last line. A config of zeros: in use, it knows not how.
+  tags = ["castello-${substr(var.castle.id, 0, 8)}", each.value.group.role]
+  description = join("\n", [
+    "${each.key} of the castle ${var.castle.name}, made by OpenTofu. The next line says whose it is: leave both as they are.",
+    jsonencode({ castello = {
+      castle      = var.castle.id
+      name        = var.castle.name
+      machine     = each.value.uuid
+      machineName = each.key
+      config      = format("%064d", 0)
+    } }),
+  ])
+
+  machine       = local.on_@NAME@.clones ? null : "q35"
+  bios          = local.on_@NAME@.clones ? null : "ovmf"
+  scsi_hardware = local.on_@NAME@.clones ? null : "virtio-scsi-pci"
+  boot_order    = local.on_@NAME@.installs ? ["scsi0", "ide0"] : ["scsi0"]
+  on_boot       = true
+
+  dynamic "clone" {
+    for_each = data.proxmox_virtual_environment_vms.@NAME@_templates
+
+    content {
+      full         = !local.on_@NAME@.server.linked_clone
+      datastore_id = local.on_@NAME@.server.linked_clone ? null : local.on_@NAME@.server.storage.disks
+      vm_id        = local.templates_on_@NAME@[each.value.host]
+    }
+  }
+
+  dynamic "cdrom" {
+    for_each = local.on_@NAME@.installs ? ["ide0"] : []
+
+    content {
+      interface = cdrom.value
+      file_id   = "${local.on_@NAME@.server.storage.images}:iso/${local.on_@NAME@.image}.iso"
+    }
+  }
+
+  agent {
+    enabled = true
+
+    wait_for_ip {
+      disabled = true # the address is ours to give
+    }
+  }
+
+  cpu {
+    cores = each.value.cores
+    type  = trimprefix(split(",", each.value.cpu_type)[0], "cputype=")
+    flags = try(split(";", regex("flags=([^,]+)", each.value.cpu_type)[0]), null)
+  }
+
+  memory {
+    dedicated = each.value.memory
+  }
+
+  operating_system {
+    type = "l26"
+  }
+
+  smbios {
+    uuid = each.value.uuid
+  }
+
+  dynamic "efi_disk" {
+    for_each = local.on_@NAME@.clones ? [] : ["4m"]
+
+    content {
+      datastore_id = local.on_@NAME@.server.storage.disks
+      type         = efi_disk.value
+    }
+  }
+
+  disk {
+    interface    = "scsi0"
+    datastore_id = local.on_@NAME@.server.storage.disks
+    import_from  = local.on_@NAME@.clones || local.on_@NAME@.installs ? null : "${local.on_@NAME@.server.storage.images}:import/${local.on_@NAME@.image}.qcow2"
+    size         = max(ceil(each.value.system_disk / 1024), lookup(each.value.least_sizes, "scsi0", 0))
+    discard      = "on"
+    ssd          = true
+  }
+
+  dynamic "disk" {
+    for_each = { for disk in each.value.data_disks : "scsi${disk.slot}" => disk.size }
+
+    content {
+      interface    = disk.key
+      datastore_id = local.on_@NAME@.server.storage.disks
+      size         = max(ceil(disk.value / 1024), lookup(each.value.least_sizes, disk.key, 0))
+      discard      = "on"
+      ssd          = true
+    }
+  }
+
+  dynamic "network_device" {
+    for_each = each.value.cards
+
+    content {
+      bridge      = local.on_@NAME@.server.bridges[network_device.value.key]
+      mac_address = upper(network_device.value.mac)
+      vlan_id     = network_device.value.network.vlan
+    }
+  }
+
+  # Where Talos is met before it has its config.
+  initialization {
+    datastore_id = local.on_@NAME@.server.storage.disks
+    type         = "nocloud"
+
+    dynamic "dns" {
+      for_each = length(local.nameservers[each.key]) > 0 ? [local.nameservers[each.key]] : []
+
+      content {
+        servers = dns.value
+      }
+    }
+
+    ip_config {
+      dynamic "ipv4" {
+        for_each = strcontains(each.value.cards[0].address, ":") ? [] : [each.value.cards[0]]
+
+        content {
+          address = "${ipv4.value.address}/${ipv4.value.prefix}"
+          gateway = ipv4.value.network.gateway
+        }
+      }
+
+      dynamic "ipv6" {
+        for_each = strcontains(each.value.cards[0].address, ":") ? [each.value.cards[0]] : []
+
+        content {
+          address = "${ipv6.value.address}/${ipv6.value.prefix}"
+          gateway = ipv6.value.network.gateway
+        }
+      }
+    }
+  }
+
+  serial_device {}
+
+  vga {
+    type = "serial0"
+  }
+
+  depends_on = [proxmox_download_file.@NAME@]
+
+  lifecycle {
+    prevent_destroy = @PROTECTED@
+
+    # Castello's notes, an identity that stays, what the first start took, and what an import cannot read.
+    ignore_changes = [description, smbios, disk[0].import_from, cdrom, boot_order, agent, clone@OF_TEMPLATE@]
+
+    precondition {
+      condition     = !local.on_@NAME@.clones || can(local.templates_on_@NAME@[each.value.host])
+      error_message = "${each.value.host} has no such template, or the token lacks VM.Audit and VM.Clone on it."
+    }
+
+    postcondition {
+      condition     = try(timecmp(regex("\"until\":\"([^\"]+)\"", self.description)[0], plantimestamp()) < 0, true)
+      error_message = "Castello is changing this castle: ${try(regex("\"who\":\"([^\"]+)\"", self.description)[0], "somebody")} runs it. Plan again when that has ended."
+    }
+  }
+}
+
+resource "talos_machine_configuration_apply" "@NAME@" {
+  for_each = { for name, machine in local.on_@NAME@.machines : name => machine if !contains(local.left_to_castello, name) }
+
+  node                           = each.value.cards[0].address
+  client_configuration_wo        = ephemeral.talos_client_configuration.admin.client_configuration
+  machine_configuration_input_wo = ephemeral.talos_machine_configuration.machine[each.key].machine_configuration
+
+  lifecycle {
+    replace_triggered_by = [proxmox_virtual_environment_vm.@NAME@[each.key].id] # made anew: without config
+  }
+}
+
+output "made_on_@NAME@" {
+  description = "Who made each machine there."
+  value = {
+    for name, vm in proxmox_virtual_environment_vm.@NAME@ :
+    name => strcontains(vm.description, ", made by OpenTofu.") ? "OpenTofu" : "Castello"
+  }
+}

@@ -1,0 +1,33 @@
+# Decrypted in memory with your age identity. All of it is ephemeral: neither the state nor a saved
+# plan holds any.
+ephemeral "sops_file" "cluster" {
+  source_file = "${path.module}/talos/secrets.sops.yaml"
+}
+
+ephemeral "sops_file" "registries" {
+  for_each = fileset(path.module, "talos/registries.sops.yaml")
+
+  source_file = "${path.module}/${each.key}"
+}
+
+locals {
+  bundle = yamldecode(ephemeral.sops_file.cluster.raw)
+  logins = merge([for file in ephemeral.sops_file.registries : yamldecode(nonsensitive(file.raw))]...)
+
+  machine_secrets = {
+    cluster    = local.bundle.cluster
+    trustdinfo = local.bundle.trustdinfo
+    secrets = {
+      bootstrap_token             = local.bundle.secrets.bootstraptoken
+      secretbox_encryption_secret = try(local.bundle.secrets.secretboxencryptionsecret, null)
+      aescbc_encryption_secret    = try(local.bundle.secrets.aescbcencryptionsecret, null)
+    }
+    certs = {
+      etcd               = { cert = local.bundle.certs.etcd.crt, key = local.bundle.certs.etcd.key }
+      k8s                = { cert = local.bundle.certs.k8s.crt, key = local.bundle.certs.k8s.key }
+      k8s_aggregator     = { cert = local.bundle.certs.k8saggregator.crt, key = local.bundle.certs.k8saggregator.key }
+      k8s_serviceaccount = { key = local.bundle.certs.k8sserviceaccount.key }
+      os                 = { cert = local.bundle.certs.os.crt, key = local.bundle.certs.os.key }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+ephemeral "talos_client_configuration" "admin" {
+  cluster_name    = var.castle.name
+  machine_secrets = local.machine_secrets
+}
+
+ephemeral "talos_machine_configuration" "machine" {
+  for_each = local.machines
+
+  cluster_name       = var.castle.name
+  cluster_endpoint   = local.endpoint
+  machine_type       = each.value.group.role
+  machine_secrets    = local.machine_secrets
+  talos_version      = var.versions.contract
+  kubernetes_version = var.versions.kubernetes
+
+  # In Castello's order: Talos takes other documents, or another order, for a change.
+  config_patches = compact(flatten([
+    local.machine_patches[each.key],
+    local.cluster_patches,
+    each.value.group.role == "controlplane" ? local.control_plane_patches[each.key] : [],
+    local.encryption_patches,
+    local.network_patches[each.key],
+    local.registry_patches,
+    local.volume_patches[each.key],
+    [for name in each.value.patches : file("${path.module}/${name}")],
+  ]))
+}
+
+resource "talos_machine_bootstrap" "cluster" {
+  count = length(setintersection(local.control_planes, local.left_to_castello)) == 0 ? 1 : 0
+
+  node                    = local.machines[local.control_planes[0]].cards[0].address
+  client_configuration_wo = ephemeral.talos_client_configuration.admin.client_configuration
+
+  depends_on = [@CONFIGURED@]
+
+  lifecycle {
+    ignore_changes = all # once in a cluster's life
+  }
+}
