@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/http/hostheader.h"
 #include "backends/http/httpexchange_p.h"
 #include "model/base/text.h"
 
@@ -181,9 +182,7 @@ QByteArray HttpExchange::head() const
     const auto add = [&head](QByteArrayView name, QByteArrayView value) {
         head.append(name).append(": ").append(value).append("\r\n");
     };
-    const QByteArray host = m_server.host.toUtf8();
-    add("Host",
-        (host.contains(':') ? '[' + host + ']' : host) + ':' + QByteArray::number(m_server.port));
+    add("Host", hostHeaderFor(m_server));
     add("User-Agent", "castello/" CASTELLO_VERSION);
     add("Connection", m_request.onUpgrade ? "Upgrade" : "close");
     if (m_request.onUpgrade) {
