@@ -8,4 +8,5 @@ target_link_libraries(castello_providers PUBLIC castello_imagefactory castello_s
 
 # Each provider adds its library to this one.
 add_library(castello_all_providers INTERFACE)
+add_subdirectory(aws)
 add_subdirectory(proxmox)

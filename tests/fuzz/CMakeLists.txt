@@ -42,6 +42,11 @@ target_link_libraries(castello_fuzz_everyday PUBLIC Qt6::Core)
 castello_add_fuzzer(fuzz_httpresponse LIBRARY castello_http INPUTS 1000000
     SOURCES backends/http/httpmessage.cpp backends/http/httpresponseparser.cpp)
 castello_add_fuzzer(fuzz_websocket LIBRARY castello_http INPUTS 200000 SOURCES backends/http/websocketframes.cpp)
+set(aws backends/providers/aws/api)
+castello_add_fuzzer(fuzz_awsanswer LIBRARY castello_aws_api INPUTS 100000
+    SOURCES ${aws}/answer.cpp ${aws}/refusals.cpp ${aws}/services.cpp ${aws}/xmlelement.cpp backends/http/httpmessage.cpp
+    LINK QCoro6::Core)
+castello_add_fuzzer(fuzz_awsprofiles LIBRARY castello_aws_api INPUTS 300000 SOURCES ${aws}/accesskeys.cpp ${aws}/profiles.cpp)
 castello_add_fuzzer(fuzz_configdifference LIBRARY castello_talos INPUTS 3000000
     SOURCES backends/talos/configdifference.cpp)
 castello_add_fuzzer(fuzz_archivedfile LIBRARY castello_talos INPUTS 300000

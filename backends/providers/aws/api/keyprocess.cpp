@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/aws/api/keyprocess.h"
+
+#include "backends/async/clock.h"
+#include "model/base/text.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QStandardPaths>
+
+namespace castello::aws {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kLongestOutput = 1 << 20;
+
+QString pathOfProgram(const QString &program, const QProcessEnvironment &environment)
+{
+    const QStringList folders
+        = environment.value(u"PATH"_s).split(QDir::listSeparator(), Qt::SkipEmptyParts);
+    // Without folders Qt would search our own PATH.
+    return folders.isEmpty() && !QDir::isAbsolutePath(program)
+        ? QString()
+        : QStandardPaths::findExecutable(program, folders);
+}
+
+Result<AccessKeys> keysPrintedBy(QProcess &process, const QString &program)
+{
+    QByteArray output = process.readAllStandardOutput();
+    const auto keys = keysFromProcessOutput(output);
+    wipe(output);
+    if (process.state() == QProcess::NotRunning
+        && (process.error() != QProcess::UnknownError || process.exitCode() != 0)) {
+        return failure(ErrorCode::PermissionDenied,
+            Text::tr("%1 gave no AWS keys; run it in a terminal to see why.").arg(program),
+            process.error() == QProcess::UnknownError ? u"exit code %1"_s.arg(process.exitCode())
+                                                      : process.errorString());
+    }
+    if (!keys) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("%1 printed no AWS keys; a credential_process prints JSON "
+                     "with Version 1, AccessKeyId and SecretAccessKey.")
+                .arg(program));
+    }
+    return *keys;
+}
+
+} // namespace
+
+Async<AccessKeys> runKeyCommand(KeyCommand command,
+    QProcessEnvironment environment,
+    std::chrono::milliseconds patience,
+    std::stop_token stop)
+{
+    const QString program = command.words.value(0);
+    const QString path = pathOfProgram(program, environment);
+    if (path.isEmpty()) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("%1, which is to give the AWS keys, was not found; install it, or name it by "
+                     "its whole path.")
+                .arg(program));
+    }
+    std::stop_source over;
+    const std::stop_callback cancel(stop, [&over] { over.request_stop(); });
+    QProcess process;
+    process.setProcessEnvironment(environment);
+    process.setStandardInputFile(QProcess::nullDevice());
+    process.setStandardErrorFile(QProcess::nullDevice());
+    QObject::connect(&process, &QProcess::finished, &process, [&over] { over.request_stop(); });
+    QObject::connect(
+        &process, &QProcess::errorOccurred, &process, [&over] { over.request_stop(); });
+    QObject::connect(&process, &QProcess::readyReadStandardOutput, &process, [&over, &process] {
+        if (process.bytesAvailable() > kLongestOutput) {
+            over.request_stop();
+        }
+    });
+    if (!stop.stop_requested()) {
+        process.start(path, command.words.mid(1));
+    }
+    const SystemClock realTime;
+    const bool isLate = (co_await realTime.sleepFor(patience, over.get_token())).has_value();
+
+    Result<AccessKeys> keys = keysPrintedBy(process, program);
+    if (process.state() != QProcess::NotRunning) {
+        process.kill();
+        process.waitForFinished(); // at once
+    }
+    if (stop.stop_requested()) {
+        co_return failure(ErrorCode::Cancelled, u"cancelled"_s);
+    }
+    if (isLate) {
+        co_return failure(ErrorCode::Timeout,
+            Text::tr("%1 gave no AWS keys in time; run it in a terminal to see what it waits for.")
+                .arg(program));
+    }
+    co_return keys;
+}
+
+} // namespace castello::aws

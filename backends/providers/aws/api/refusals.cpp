@@ -1,0 +1,184 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/aws/api/refusals.h"
+
+#include "model/base/text.h"
+
+#include <QRegularExpression>
+
+namespace castello::aws {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Cause causeOfCode(const QString &code)
+{
+    const auto row = [](Cause cause, const QString &codes) {
+        return std::pair(cause, QRegularExpression(QRegularExpression::anchoredPattern(codes)));
+    };
+    // The first that fits.
+    static const QList<std::pair<Cause, QRegularExpression>> table {
+        row(Cause::Throttled,
+            u"RequestLimitExceeded|.*Throttl.*|TooManyRequestsException|PriorRequestNotComplete"_s),
+        row(Cause::NoCapacity, u"Insufficient.*Capacity|UnfulfillableCapacity|Unsupported"_s),
+        row(Cause::Fault,
+            u"Internal(Error|Failure|ServiceException)|(Service)?Unavailable|ServiceException|"
+            "RequestTimeout(Exception)?"_s),
+        row(Cause::Quota, u".*LimitExceeded|MaxSpotInstanceCountExceeded|TooMany.*"_s),
+        row(Cause::Unknown, u".*NotFound|NoSuchResourceException|Gateway\\.NotAttached"_s),
+        row(Cause::InUse, u"DependencyViolation|ResourceInUse"_s),
+        row(Cause::Exists,
+            u".*\\.(Duplicate|Conflict|InUse|AlreadyAssociated)|Duplicate.*|.*AlreadyExists"_s),
+        row(Cause::WrongState, u"Incorrect.*State|InvalidState|InvalidTarget"_s),
+        row(Cause::TokenReused, u"Idempotent(ParameterMismatch|InstanceTerminated)"_s),
+        row(Cause::Protected, u"OperationNotPermitted"_s),
+        row(Cause::NoRight, u"UnauthorizedOperation|AccessDenied(Exception)?"_s),
+        row(Cause::BadKeys,
+            u"AuthFailure|SignatureDoesNotMatch|InvalidClientTokenId|"
+            "(InvalidSignature|UnrecognizedClient)Exception"_s),
+        row(Cause::Expired, u"ExpiredToken(Exception)?|RequestExpired|RequestTimeTooSkewed"_s),
+        row(Cause::NotEnabled, u"OptInRequired|PendingVerification|Blocked"_s),
+        row(Cause::DryRun, u"DryRunOperation"_s),
+        row(Cause::BadValue,
+            u"Invalid.*|Missing.*|Validation(Error|Exception)|IllegalArgumentException"_s),
+    };
+    for (const auto &[cause, codes] : table) {
+        if (code.contains(codes)) {
+            return cause;
+        }
+    }
+    return Cause::Other;
+}
+
+std::pair<ErrorCode, QString> meaningOf(Cause cause, const RefusedCall &call)
+{
+    const QString right = factsOf(call.service).rights + u':' + call.action;
+    switch (cause) {
+    case Cause::Throttled:
+        return {ErrorCode::Unreachable,
+            Text::tr("AWS gets too many requests from this account in %1; try again in a minute.")
+                .arg(call.region)};
+    case Cause::Fault:
+        if (call.isRead) {
+            return {ErrorCode::Unreachable,
+                Text::tr("AWS has a fault of its own in %1; try again later.").arg(call.region)};
+        }
+        return {ErrorCode::UnknownOutcome,
+            Text::tr("AWS failed during %1; whether it was done has to be looked up.").arg(right)};
+    case Cause::NoCapacity:
+        return {ErrorCode::Conflict,
+            Text::tr("AWS has no such machine free in this zone; choose another zone or instance "
+                     "type, or try again later.")};
+    case Cause::Quota:
+        return {ErrorCode::Conflict,
+            Text::tr("A quota of this AWS account in %1 is used up; ask for more under Service "
+                     "Quotas in the AWS console, or remove what is not needed.")
+                .arg(call.region)};
+    case Cause::Unknown:
+        return {ErrorCode::NotFound,
+            Text::tr("AWS does not know what %1 names: it is gone, or too new; plan again in a "
+                     "minute.")
+                .arg(right)};
+    case Cause::InUse:
+        return {ErrorCode::Conflict,
+            Text::tr("AWS refused %1 because something still uses it; remove that first, or try "
+                     "again in a few minutes.")
+                .arg(right)};
+    case Cause::Exists:
+        return {ErrorCode::Conflict,
+            Text::tr("AWS refused %1 because the name, address or rule is taken; plan again to see "
+                     "what is there.")
+                .arg(right)};
+    case Cause::WrongState:
+        return {ErrorCode::Conflict,
+            Text::tr("AWS refused %1 in the state that the machine is in; try again when it has "
+                     "started or stopped.")
+                .arg(right)};
+    case Cause::TokenReused:
+        return {ErrorCode::Conflict,
+            Text::tr("AWS was asked for this machine before, with other settings; plan again to "
+                     "see what is there.")};
+    case Cause::Protected:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("AWS does not permit %1 here; if the object is protected against deletion, "
+                     "switch that off first.")
+                .arg(right)};
+    case Cause::NoRight:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("These AWS keys may not do %1; allow it in the policy of their user or role.")
+                .arg(right)};
+    case Cause::BadKeys:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("AWS does not accept these keys; check them, and that the region %1 is "
+                     "enabled for the account.")
+                .arg(call.region)};
+    case Cause::Expired:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("The AWS keys have expired, or this computer's clock is wrong; log in again, "
+                     "and check the clock.")};
+    case Cause::NotEnabled:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("This AWS account is not enabled for %1 in %2; see to that in the AWS "
+                     "console.")
+                .arg(right, call.region)};
+    case Cause::BadValue:
+        return {ErrorCode::InvalidInput,
+            Text::tr("AWS refused a value of %1; correct it in the castle.").arg(right)};
+    case Cause::DryRun:
+    case Cause::Other:
+        break;
+    }
+    return {ErrorCode::Unexpected,
+        Text::tr("AWS refused %1; look up its code in AWS's API reference.").arg(right)};
+}
+
+} // namespace
+
+Cause causeOf(const Refusal &refusal)
+{
+    const Cause cause = causeOfCode(refusal.code);
+    if (cause == Cause::Throttled || refusal.status == 429) {
+        return Cause::Throttled;
+    }
+    const bool isFault = refusal.status >= 500 || refusal.status == 408;
+    return isFault && cause != Cause::NoCapacity ? Cause::Fault : cause;
+}
+
+Error explainRefusal(const Refusal &refusal, const RefusedCall &call)
+{
+    const auto [code, message] = meaningOf(causeOf(refusal), call);
+    QString detail = u"HTTP %1"_s.arg(refusal.status);
+    if (!refusal.code.isEmpty()) {
+        detail += u' ' + refusal.code;
+    }
+    detail += u": "_s + refusal.message;
+    if (!refusal.requestId.isEmpty()) {
+        detail += u" (request id %1)"_s.arg(refusal.requestId);
+    }
+    return {code, message, detail, {}};
+}
+
+namespace {
+
+/// Status and code, from the detail.
+Refusal refusalIn(const Error &error)
+{
+    static const QRegularExpression head(u"\\AHTTP (\\d+)(?: (\\S+))?: "_s);
+    const auto match = head.match(error.detail);
+    return {match.captured(1).toInt(), match.captured(2)};
+}
+
+} // namespace
+
+QString awsCodeOf(const Error &error)
+{
+    return refusalIn(error).code;
+}
+
+Cause causeOf(const Error &error)
+{
+    return causeOf(refusalIn(error));
+}
+
+} // namespace castello::aws

@@ -1,0 +1,11 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+castello_add_test(tst_awsanswers LINK castello_aws_api)
+castello_add_test(tst_awsclient LINK castello_aws_api castello_lab_core castello_test_http)
+castello_add_test(tst_awskeys LINK castello_aws_api castello_providers)
+castello_add_test(tst_awsrecordings LINK castello_aws_api castello_lab_core)
+castello_add_test(tst_awssignature LINK castello_aws_api)
+
+castello_add_library(castello_test_awslife)
+target_sources(castello_test_awslife PRIVATE awslife.cpp)
+target_link_libraries(castello_test_awslife PUBLIC castello_aws_api)
