@@ -4,6 +4,19 @@ castello_add_library(castello_lab_core)
 target_sources(castello_lab_core PRIVATE
     access.cpp
     cloudinit.cpp
+    ec2/accountactions.cpp
+    ec2/action.cpp
+    ec2/balanceractions.cpp
+    ec2/balancing.cpp
+    ec2/ec2api.cpp
+    ec2/groupactions.cpp
+    ec2/instanceactions.cpp
+    ec2/instancelife.cpp
+    ec2/networkactions.cpp
+    ec2/region.cpp
+    ec2/signaturecheck.cpp
+    ec2/targetactions.cpp
+    ec2/traffic.cpp
     factory/imagefactory.cpp
     faults/faultreader.cpp
     faults/faultscript.cpp

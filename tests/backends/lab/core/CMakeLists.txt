@@ -1,5 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
+add_subdirectory(ec2)
 castello_add_test(tst_hamanager LINK castello_lab_core)
 castello_add_test(tst_outage LINK castello_lab_core)
 castello_add_test(tst_pveclone LINK castello_lab_core)
