@@ -13475,6 +13475,158 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>These are no AWS keys; enter them as ACCESS_KEY_ID:SECRET_ACCESS_KEY.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS did not say what %1 has made; that has to be looked up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS&apos;s answer to %1 has no last page; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS&apos;s answer to %1 is incomplete; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A machine was to be launched without a valid client token; report this as a bug.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machine config takes %1 bytes as user data, and AWS allows %2; leave large patches or inline manifests out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gave no AWS keys; run it in a terminal to see why.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 printed no AWS keys; a credential_process prints JSON with Version 1, AccessKeyId and SecretAccessKey.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, which is to give the AWS keys, was not found; install it, or name it by its whole path.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gave no AWS keys in time; run it in a terminal to see what it waits for.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY hold no pair of AWS keys; set both, or neither.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; check whose it is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The AWS profile “%1” has no keys of its own; install version 2 of the AWS CLI, then run: aws sso login --profile %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The AWS CLI has no keys for the profile “%1”; log in, with single sign-on by: aws sso login --profile %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keys of the AWS profile “%1” are incomplete or no keys; enter them again with: aws configure</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The credential_process of the AWS profile “%1” is empty or leaves a quote open; correct it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no AWS profile “%1”; make it with “aws configure”, or name an entry of the key store as the provider&apos;s credentials.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS gets too many requests from this account in %1; try again in a minute.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS has a fault of its own in %1; try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS failed during %1; whether it was done has to be looked up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS has no such machine free in this zone; choose another zone or instance type, or try again later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A quota of this AWS account in %1 is used up; ask for more under Service Quotas in the AWS console, or remove what is not needed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS does not know what %1 names: it is gone, or too new; plan again in a minute.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS refused %1 because something still uses it; remove that first, or try again in a few minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS refused %1 because the name, address or rule is taken; plan again to see what is there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS refused %1 in the state that the machine is in; try again when it has started or stopped.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS was asked for this machine before, with other settings; plan again to see what is there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS does not permit %1 here; if the object is protected against deletion, switch that off first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These AWS keys may not do %1; allow it in the policy of their user or role.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS does not accept these keys; check them, and that the region %1 is enabled for the account.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The AWS keys have expired, or this computer&apos;s clock is wrong; log in again, and check the clock.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This AWS account is not enabled for %1 in %2; see to that in the AWS console.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS refused a value of %1; correct it in the castle.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS refused %1; look up its code in AWS&apos;s API reference.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no region of amazonaws.com; name one such as eu-central-1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The answer of %1 is not one of AWS; check whether a proxy stands between.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The answer of %1 cannot be read; whether it was done has to be looked up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not answer; check the network, and try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>OpenTofu&apos;s Talos provider 0.11 makes configs up to contract v1.13, and this castle has %1</source>
         <translation type="unfinished"></translation>
     </message>

@@ -13492,6 +13492,158 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1</translation>
     </message>
     <message>
+        <source>These are no AWS keys; enter them as ACCESS_KEY_ID:SECRET_ACCESS_KEY.</source>
+        <translation>Queste non sono chiavi AWS; inseriscile come ACCESS_KEY_ID:SECRET_ACCESS_KEY.</translation>
+    </message>
+    <message>
+        <source>AWS did not say what %1 has made; that has to be looked up.</source>
+        <translation>AWS non ha detto che cosa ha creato %1; va verificato.</translation>
+    </message>
+    <message>
+        <source>AWS&apos;s answer to %1 has no last page; try again later.</source>
+        <translation>La risposta di AWS a %1 non ha un’ultima pagina; riprova più tardi.</translation>
+    </message>
+    <message>
+        <source>AWS&apos;s answer to %1 is incomplete; try again later.</source>
+        <translation>La risposta di AWS a %1 è incompleta; riprova più tardi.</translation>
+    </message>
+    <message>
+        <source>A machine was to be launched without a valid client token; report this as a bug.</source>
+        <translation>Una macchina stava per essere avviata senza un client token valido; segnalalo come bug.</translation>
+    </message>
+    <message>
+        <source>The machine config takes %1 bytes as user data, and AWS allows %2; leave large patches or inline manifests out.</source>
+        <translation>La machine config occupa %1 byte come user data, e AWS ne permette %2; togli le patch grandi o i manifest inline.</translation>
+    </message>
+    <message>
+        <source>%1 gave no AWS keys; run it in a terminal to see why.</source>
+        <translation>%1 non ha fornito chiavi AWS; eseguilo in un terminale per vedere perché.</translation>
+    </message>
+    <message>
+        <source>%1 printed no AWS keys; a credential_process prints JSON with Version 1, AccessKeyId and SecretAccessKey.</source>
+        <translation>%1 non ha stampato chiavi AWS; un credential_process stampa un JSON con Version 1, AccessKeyId e SecretAccessKey.</translation>
+    </message>
+    <message>
+        <source>%1, which is to give the AWS keys, was not found; install it, or name it by its whole path.</source>
+        <translation>%1, che deve fornire le chiavi AWS, non è stato trovato; installalo, oppure indicalo con il percorso completo.</translation>
+    </message>
+    <message>
+        <source>%1 gave no AWS keys in time; run it in a terminal to see what it waits for.</source>
+        <translation>%1 non ha fornito chiavi AWS in tempo; eseguilo in un terminale per vedere che cosa aspetta.</translation>
+    </message>
+    <message>
+        <source>AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY hold no pair of AWS keys; set both, or neither.</source>
+        <translation>AWS_ACCESS_KEY_ID e AWS_SECRET_ACCESS_KEY non contengono una coppia di chiavi AWS; impostale entrambe, o nessuna.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; check whose it is.</source>
+        <translation>Impossibile leggere %1; controlla a chi appartiene.</translation>
+    </message>
+    <message>
+        <source>The AWS profile “%1” has no keys of its own; install version 2 of the AWS CLI, then run: aws sso login --profile %2</source>
+        <translation>Il profilo AWS “%1” non ha chiavi proprie; installa la versione 2 della CLI di AWS, poi esegui: aws sso login --profile %2</translation>
+    </message>
+    <message>
+        <source>The AWS CLI has no keys for the profile “%1”; log in, with single sign-on by: aws sso login --profile %2</source>
+        <translation>La CLI di AWS non ha chiavi per il profilo “%1”; accedi, in caso di single sign-on con: aws sso login --profile %2</translation>
+    </message>
+    <message>
+        <source>The keys of the AWS profile “%1” are incomplete or no keys; enter them again with: aws configure</source>
+        <translation>Le chiavi del profilo AWS “%1” sono incomplete o non sono chiavi; inseriscile di nuovo con: aws configure</translation>
+    </message>
+    <message>
+        <source>The credential_process of the AWS profile “%1” is empty or leaves a quote open; correct it.</source>
+        <translation>Il credential_process del profilo AWS “%1” è vuoto o lascia delle virgolette aperte; correggilo.</translation>
+    </message>
+    <message>
+        <source>There is no AWS profile “%1”; make it with “aws configure”, or name an entry of the key store as the provider&apos;s credentials.</source>
+        <translation>Non c’è nessun profilo AWS “%1”; crealo con “aws configure”, oppure indica come credenziali del provider una voce dell’archivio delle chiavi.</translation>
+    </message>
+    <message>
+        <source>AWS gets too many requests from this account in %1; try again in a minute.</source>
+        <translation>AWS riceve troppe richieste da questo account in %1; riprova tra un minuto.</translation>
+    </message>
+    <message>
+        <source>AWS has a fault of its own in %1; try again later.</source>
+        <translation>AWS ha un guasto interno in %1; riprova più tardi.</translation>
+    </message>
+    <message>
+        <source>AWS failed during %1; whether it was done has to be looked up.</source>
+        <translation>AWS ha avuto un errore durante %1; va verificato se l’operazione è stata eseguita.</translation>
+    </message>
+    <message>
+        <source>AWS has no such machine free in this zone; choose another zone or instance type, or try again later.</source>
+        <translation>AWS non ha una macchina di questo tipo libera in questa zona; scegli un’altra zona o un altro tipo di istanza, oppure riprova più tardi.</translation>
+    </message>
+    <message>
+        <source>A quota of this AWS account in %1 is used up; ask for more under Service Quotas in the AWS console, or remove what is not needed.</source>
+        <translation>Una quota di questo account AWS in %1 è esaurita; chiedine un aumento in Service Quotas nella console di AWS, oppure rimuovi ciò che non serve.</translation>
+    </message>
+    <message>
+        <source>AWS does not know what %1 names: it is gone, or too new; plan again in a minute.</source>
+        <translation>AWS non conosce ciò che %1 indica: non c’è più, oppure è troppo recente; rifai il piano tra un minuto.</translation>
+    </message>
+    <message>
+        <source>AWS refused %1 because something still uses it; remove that first, or try again in a few minutes.</source>
+        <translation>AWS ha rifiutato %1 perché qualcosa usa ancora l’oggetto; rimuovi prima quello, oppure riprova tra qualche minuto.</translation>
+    </message>
+    <message>
+        <source>AWS refused %1 because the name, address or rule is taken; plan again to see what is there.</source>
+        <translation>AWS ha rifiutato %1 perché il nome, l’indirizzo o la regola è già in uso; rifai il piano per vedere che cosa c’è.</translation>
+    </message>
+    <message>
+        <source>AWS refused %1 in the state that the machine is in; try again when it has started or stopped.</source>
+        <translation>AWS ha rifiutato %1 nello stato in cui si trova la macchina; riprova quando si è avviata o arrestata.</translation>
+    </message>
+    <message>
+        <source>AWS was asked for this machine before, with other settings; plan again to see what is there.</source>
+        <translation>Questa macchina è già stata chiesta ad AWS, con altre impostazioni; rifai il piano per vedere che cosa c’è.</translation>
+    </message>
+    <message>
+        <source>AWS does not permit %1 here; if the object is protected against deletion, switch that off first.</source>
+        <translation>AWS qui non permette %1; se l’oggetto è protetto dall’eliminazione, disattiva prima la protezione.</translation>
+    </message>
+    <message>
+        <source>These AWS keys may not do %1; allow it in the policy of their user or role.</source>
+        <translation>Queste chiavi AWS non possono eseguire %1; consentilo nella policy del loro utente o ruolo.</translation>
+    </message>
+    <message>
+        <source>AWS does not accept these keys; check them, and that the region %1 is enabled for the account.</source>
+        <translation>AWS non accetta queste chiavi; controllale, e verifica che la regione %1 sia abilitata per l’account.</translation>
+    </message>
+    <message>
+        <source>The AWS keys have expired, or this computer&apos;s clock is wrong; log in again, and check the clock.</source>
+        <translation>Le chiavi AWS sono scadute, oppure l’orologio di questo computer è sbagliato; accedi di nuovo e controlla l’orologio.</translation>
+    </message>
+    <message>
+        <source>This AWS account is not enabled for %1 in %2; see to that in the AWS console.</source>
+        <translation>Questo account AWS non è abilitato per %1 in %2; provvedi nella console di AWS.</translation>
+    </message>
+    <message>
+        <source>AWS refused a value of %1; correct it in the castle.</source>
+        <translation>AWS ha rifiutato un valore di %1; correggilo nel castello.</translation>
+    </message>
+    <message>
+        <source>AWS refused %1; look up its code in AWS&apos;s API reference.</source>
+        <translation>AWS ha rifiutato %1; cerca il suo codice nella documentazione dell’API di AWS.</translation>
+    </message>
+    <message>
+        <source>“%1” is no region of amazonaws.com; name one such as eu-central-1.</source>
+        <translation>“%1” non è una regione di amazonaws.com; indicane una come eu-central-1.</translation>
+    </message>
+    <message>
+        <source>The answer of %1 is not one of AWS; check whether a proxy stands between.</source>
+        <translation>La risposta di %1 non è di AWS; controlla se c’è un proxy in mezzo.</translation>
+    </message>
+    <message>
+        <source>The answer of %1 cannot be read; whether it was done has to be looked up.</source>
+        <translation>La risposta di %1 è illeggibile; va verificato se l’operazione è stata eseguita.</translation>
+    </message>
+    <message>
+        <source>%1 did not answer; check the network, and try again.</source>
+        <translation>%1 non ha risposto; controlla la rete e riprova.</translation>
+    </message>
+    <message>
         <source>OpenTofu&apos;s Talos provider 0.11 makes configs up to contract v1.13, and this castle has %1</source>
         <translation>Il provider Talos 0.11 di OpenTofu genera configurazioni fino al contratto v1.13, e questo castello ha %1</translation>
     </message>
