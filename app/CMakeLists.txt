@@ -22,6 +22,7 @@ target_sources(castello_app PRIVATE
     cli/commands/operate.cpp
     cli/commands/plan.cpp
     cli/commands/podaccess.cpp
+    cli/commands/port.cpp
     cli/commands/rehearse.cpp
     cli/commands/report.cpp
     cli/commands/secrets.cpp
@@ -40,6 +41,7 @@ target_sources(castello_app PRIVATE
     cli/showhealth.cpp
     cli/showimport.cpp
     cli/showplan.cpp
+    cli/showport.cpp
     cli/showstatus.cpp
     cli/terminal.cpp
     cli/writefiles.cpp

@@ -1913,6 +1913,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Add backups</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>A cloud stands by itself; drop it on the background</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has a cloud already</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Git</name>
@@ -3229,6 +3241,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <comment>castle</comment>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Lab as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::MainWindow</name>
@@ -3923,6 +3939,25 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>%1 to create, %2 to change, %3 to destroy</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::PortDialog</name>
+    <message>
+        <source>%1 at %2: portability report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Portability report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cost: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4628,6 +4663,26 @@ Click to add it, or drag it onto the canvas.</source>
         <source>an OpenTofu project that cannot be written</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a machine for which there is no instance type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a network or an address that a VPC cannot have</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a Talos that is too old, or kept from the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a region or zones that are none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machines in a cloud and elsewhere</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -4802,6 +4857,18 @@ Click to add it, or drag it onto the canvas.</source>
         <source>&amp;Replace and deploy</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Porta&amp;bility report…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows what becomes of the castle in its cloud, and what it costs there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no cloud: add one from the palette</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunController</name>
@@ -4826,6 +4893,10 @@ Click to add it, or drag it onto the canvas.</source>
             <numerusform>The castle has %n error; fix them first, see Problems.</numerusform>
             <numerusform>The castle has %n errors; fix them first, see Problems.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9415,10 +9486,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the only other provider is “lab”; without --provider the castle&apos;s own are used</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>--speed takes a number from 1 to 1000</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9428,10 +9495,6 @@ After: %2</source>
     </message>
     <message>
         <source>--hours takes a number from 1 to 87600</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>simulated machines instead of the castle&apos;s own</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13715,6 +13778,509 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Not on disk yet. “%1” writes it to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Availability zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>instance ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lives with smaller or fewer disks, or another architecture, than the castle says, and Castello changes neither at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle lives in the zones %1, and its VPC cannot get others; write those again, or destroy it first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancer is gone, by whose name the machines know their cluster; destroy it with --without-data and deploy it anew, from its last backups</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>at AWS the castle costs %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2 vCPUs, %3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>encrypted gp3 volumes, the system disk of %1 at least; they go with their instance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos&apos;s official AMI; each new machine installs Longhorn&apos;s extensions and reboots once</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos&apos;s official AMI</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every image must be built for arm64</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a VPC %1 in one zone, where each machine has its address, and a public one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a VPC %1 with a subnet in each zone; AWS gives the addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the VPC&apos;s own name and time servers; IPv4 only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>left out: a machine has one card there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the name of a network load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>left out: Services of type LoadBalancer, but for the ingress, stay pending</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ports 80 and 443 of that balancer, open to the internet; applications see its address, not the visitor&apos;s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lead home until you point them at the balancer, by CNAME</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the APIs of Talos and Kubernetes are open to the internet, behind certificates; name your networks to narrow that</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no region; write one like eu-central-1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write up to %1 zones by their letters: [a, b, c]</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VPC cannot be %1; take an IPv4 network from /16 to /%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At AWS a castle has IPv4 only; switch dualStack off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS keeps %1 for itself; begin at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot reach a VPC that has IPv4 only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello chooses instance types up to 8 cores and 32GiB; name one for %1, like m7i.4xlarge</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no instance type; write one like t3.large</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At AWS machines find each other by Talos&apos;s discovery service; switch offline off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>about $%1 an hour, $%2 a month, without traffic: prices on demand in us-east-1 of July 2026; Europe is about 15% dearer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. On top comes %2, whose price Castello does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same replicas; a deploy begins with empty volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same bucket: “castello move” brings the data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“castello move” brings the data, if %1 is reached from the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>data cannot move: the NFS target is at home, so there are no backups there. Take an S3 bucket</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>data cannot move without backups in an S3 bucket</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same Talos, Kubernetes, pod network, machine names, labels and taints</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, so that both can live at a time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>secrets of its own, in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same manifests, and your own of apps/%1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, and folders named %2 in the same repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>are sent as they are: see that they name no disk, card or address of the house</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>servers of your own must be reached from the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>must be reached from the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Carries over as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Becomes something else</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Needs you</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot be deployed there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no group names a host of “%1”; write those into the groups&apos; hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A cluster lives wholly at “%1” or not at all</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leave the groups at home; “--provider %1” deploys a replica there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 both have machines, each with its own data; destroy the one that you do not need, and move again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no machines, so there is nothing to move; a deploy makes %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volumes of %1 cannot move: that takes components.backups with an S3 bucket. Add it and deploy, or move with --without-data and lose them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the system extensions to be installed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the system extensions could not be installed on %1; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 still lacks %2 after installing %3; look at its console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the deploy has waited in vain for %1; look at its console, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancer is gone again; deploy once more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is %1, at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the instance %1 is gone; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volumes cost money until somebody deletes them, in the EC2 console.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volume %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a load balancer or target group that is not the castle&apos;s has the name %1, and is left alone; delete it, or rename the castle&apos;s provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the VPC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the target group %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the listener on port %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>port %1 of the load balancer to lead there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the load balancer has taken %1, so AWS gives the machine another private address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the instance to run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS has terminated the new instance %1; deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the instance to be terminated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the instance to stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the instance to be a %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sidero Labs has published no AMI %1; take another release of Talos, or another region</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle needs %1 vCPUs, and the account may run %2 in %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ask for more: aws service-quotas request-service-quota-increase --region %1 --service-code ec2 --quota-code %2 --desired-value %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machines are made in the AWS account %1, as %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer&apos;s clock is %1 seconds off AWS&apos;s, and certificates are made by it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>set the clock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no instances of type %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>name other zones for the provider, or another instanceType for the group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the rules of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>old rules of %1 to go</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s VPC has other addresses than its network, and cannot change them; write the old ones again, or destroy it first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 stays, because %2 is in it, which is not the castle&apos;s; the VPC itself costs nothing. Move or delete that, and destroy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>AWS to release %n network interface(s)</source>
+        <translation>
+            <numerusform>AWS to release %n network interface</numerusform>
+            <numerusform>AWS to release %n network interfaces</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the subnet in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the internet gateway</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the internet gateway to be attached</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the route to the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the security group “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to be detached</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A region where the same castle can be deployed, beside the one at home or in its place.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For a replica: choose %1 as the provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>name a provider of the castle with --to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>lab: simulated machines; a cloud of the castle: its replica there; lab/CLOUD: that, simulated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a provider of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>show what becomes of the castle in a cloud, and what it costs; nothing is contacted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take the castle to a cloud or back, with the data of its volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print the IAM policy that Castello needs at AWS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>make the lab&apos;s AWS difficult: quota VCPUS, sold-out TYPE (or none), requests PER-SECOND</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>So it is until “castello lab reset”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle has no cloud “%1”; add to its providers: %1: {type: aws, region: eu-central-1}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a move goes between a cloud and the castle&apos;s other providers; name where it lives now with --provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>1 of 3: back up %1, and switch its machines off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>2 of 3: deploy %1, and restore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>3 of 3: destroy %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. It is destroyed once they are healthy there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>that is left to do although it was run, so the move stops here; run it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: the castle lives as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Point the applications&apos; names at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Point the applications&apos; names home again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle cannot live at “%1” as it is; “castello port FILE --to %1” says why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cost: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 and move again; or, if that data is not needed, destroy %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Destroy that cluster first, or delete %3 to begin empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle lives at %1 together, and a command works on all of it; leave --provider out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

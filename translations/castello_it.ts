@@ -737,7 +737,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Stop something there, or give the machine less memory or another host.</source>
-        <translation>Ferma qualcosa su di esso, oppure dai alla macchina meno memoria o un altro host.</translation>
+        <translation>Ferma qualcosa su quell&apos;host, oppure dai alla macchina meno memoria o un altro host.</translation>
     </message>
     <message>
         <source>The host does not reach the internet, or has no DNS.</source>
@@ -845,7 +845,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Open the VM&apos;s console: Talos names the service and what it lacks.</source>
-        <translation>Apri la console della VM: Talos nomina il servizio e ciò che gli manca.</translation>
+        <translation>Apri la console della VM: Talos indica il servizio e ciò che gli manca.</translation>
     </message>
     <message>
         <source>See that the VM has the data disk, with the size that the castle says.</source>
@@ -889,7 +889,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Let the machine reach the registry that is named, or check its mirror (cluster.registryMirrors) with authority and login (sources).</source>
-        <translation>Fai raggiungere alla macchina il registry indicato, o controllane il mirror (cluster.registryMirrors) con autorità e accesso (sources).</translation>
+        <translation>Fai raggiungere alla macchina il registry indicato, o controllane il mirror (cluster.registryMirrors) con CA e credenziali (sources).</translation>
     </message>
     <message>
         <source>A service or container fails on the machine.</source>
@@ -901,7 +901,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Images are still being pulled, or containers made.</source>
-        <translation>Le immagini sono ancora in scaricamento, o i container in creazione.</translation>
+        <translation>Il pull delle immagini o la creazione dei container è ancora in corso.</translation>
     </message>
     <message>
         <source>Run again to wait on; a mirror nearby (cluster.registryMirrors) makes it quicker.</source>
@@ -953,7 +953,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Add what the message names to the workloads repository.</source>
-        <translation>Aggiungi al repository dei workload ciò che il messaggio nomina.</translation>
+        <translation>Aggiungi al repository dei workload ciò che il messaggio indica.</translation>
     </message>
     <message>
         <source>The container exits right after it starts.</source>
@@ -969,7 +969,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>See that the claim names a storage class that exists, and that Longhorn is healthy.</source>
-        <translation>Verifica che il claim indichi una storage class esistente, e che Longhorn stia bene.</translation>
+        <translation>Verifica che il claim indichi una storage class esistente, e che Longhorn sia sano.</translation>
     </message>
     <message>
         <source>No machine has room for the pod, or those that have are cordoned or tainted.</source>
@@ -985,11 +985,11 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Let them ask for less, or make the namespace privileged (privileged: true in a chart).</source>
-        <translation>Fa&apos; che chiedano meno, o rendi privilegiato il namespace (privileged: true in un chart).</translation>
+        <translation>Riduci i privilegi che richiedono, o rendi privilegiato il namespace (privileged: true in un chart).</translation>
     </message>
     <message>
         <source>The Git server refuses the cluster&apos;s key, or shows another key of its own.</source>
-        <translation>Il server Git rifiuta la chiave del cluster, o mostra una propria chiave diversa.</translation>
+        <translation>Il server Git rifiuta la chiave del cluster, o presenta una host key diversa.</translation>
     </message>
     <message>
         <source>Register the key that “castello deploy-key” prints at the repository, then deploy.</source>
@@ -1009,7 +1009,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Fix the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
-        <translation>Correggi il file nominato dal messaggio, o annulla l&apos;ultimo commit; “castello flux doctor” controlla il repository.</translation>
+        <translation>Correggi il file indicato nel messaggio, o annulla l&apos;ultimo commit; “castello flux doctor” controlla il repository.</translation>
     </message>
     <message>
         <source>What Flux applied did not become ready in time.</source>
@@ -1017,7 +1017,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Fix the workload that the message names, then run “castello flux reconcile”.</source>
-        <translation>Correggi il workload nominato dal messaggio, poi esegui “castello flux reconcile”.</translation>
+        <translation>Correggi il workload indicato nel messaggio, poi esegui “castello flux reconcile”.</translation>
     </message>
 </context>
 <context>
@@ -1154,7 +1154,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Renumber by DHCP</source>
-        <translation>Rinumera via DHCP</translation>
+        <translation>Cambia gli IP via DHCP</translation>
     </message>
     <message>
         <source>What is up during the drill</source>
@@ -1182,7 +1182,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>The lab breaks something and repairs it after a while. Nothing real is touched.</source>
-        <translation>Il lab guasta qualcosa e dopo un po&apos; lo ripara. Nulla di reale viene toccato.</translation>
+        <translation>Il lab provoca un guasto e dopo un po&apos; lo ripara. Nulla di reale viene toccato.</translation>
     </message>
     <message>
         <source>They run in the lab only: choose it as the provider, and deploy there.</source>
@@ -1464,7 +1464,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Re&amp;load, dropping mine</source>
-        <translation>&amp;Ricarica, scartando il mio</translation>
+        <translation>&amp;Ricarica, scartando la mia</translation>
     </message>
     <message>
         <source>Re&amp;load</source>
@@ -1917,6 +1917,18 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Add backups</source>
         <translation>Aggiungi i backup</translation>
     </message>
+    <message>
+        <source>A cloud stands by itself; drop it on the background</source>
+        <translation>Un cloud sta da solo; rilascialo sullo sfondo</translation>
+    </message>
+    <message>
+        <source>The castle has a cloud already</source>
+        <translation>Il castello ha già un cloud</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>Aggiungi %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::Git</name>
@@ -1953,7 +1965,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Filter the health list</source>
-        <translation>Filtra l’elenco della salute</translation>
+        <translation>Filtra l’elenco di Salute</translation>
     </message>
     <message>
         <source>Actions</source>
@@ -2149,7 +2161,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <name>castello::Import</name>
     <message>
         <source>has no counterpart in a castle; a patch may say it</source>
-        <translation>non ha un corrispondente in un castello; può dirlo una patch</translation>
+        <translation>non ha un corrispondente in un castello; si può esprimere con una patch</translation>
     </message>
     <message>
         <source>the castle brings no pod network; have Flux install yours</source>
@@ -2248,7 +2260,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>a DHCP server lent them, and they are static now; keep it from giving them to others</source>
-        <translation>li ha prestati un server DHCP, e ora sono statici; impediscigli di darli ad altri</translation>
+        <translation>li ha assegnati un server DHCP, e ora sono statici; impediscigli di darli ad altri</translation>
     </message>
     <message>
         <source>was encrypted, and stands in the castle in clear</source>
@@ -2264,7 +2276,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>the machines of a network have the same</source>
-        <translation>le macchine di una rete hanno lo stesso</translation>
+        <translation>le macchine di una rete hanno lo stesso valore</translation>
     </message>
     <message>
         <source>some machines have it, and all get it</source>
@@ -2284,7 +2296,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>no file tells its size</source>
-        <translation>nessun file ne dice la dimensione</translation>
+        <translation>nessun file ne indica la dimensione</translation>
     </message>
     <message>
         <source>no file tells a static one</source>
@@ -2324,7 +2336,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>the castle says this in a way of its own</source>
-        <translation>il castello lo dice a modo suo</translation>
+        <translation>il castello lo esprime in un altro modo</translation>
     </message>
     <message>
         <source>is not built into the image of a castle</source>
@@ -2336,7 +2348,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>is a template; render it, and import what comes of it</source>
-        <translation>è un template; elaboralo e importa il risultato</translation>
+        <translation>è un template; fanne il rendering e importa il risultato</translation>
     </message>
     <message>
         <source>is none of the files that are imported</source>
@@ -2504,7 +2516,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Assumed</source>
-        <translation>Supposto</translation>
+        <translation>Ipotizzato</translation>
     </message>
     <message>
         <source>Left out</source>
@@ -2552,15 +2564,15 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>other files tell the machines; to ask the machines themselves, import --from-cluster</source>
-        <translation>le macchine le dicono altri file; per chiedere alle macchine stesse, importa con --from-cluster</translation>
+        <translation>le macchine sono descritte in altri file; per chiedere alle macchine stesse, importa con --from-cluster</translation>
     </message>
     <message>
         <source>this config is of a role, and no file tells its machines</source>
-        <translation>questa configurazione è di un ruolo, e nessun file ne dice le macchine</translation>
+        <translation>questa configurazione è di un ruolo, e nessun file ne indica le macchine</translation>
     </message>
     <message>
         <source>other files tell the config of its machines</source>
-        <translation>la configurazione delle sue macchine la dicono altri file</translation>
+        <translation>la configurazione delle sue macchine è in altri file</translation>
     </message>
     <message>
         <source>is a patch of which no file says whose it is; it can be named in patches of the castle</source>
@@ -2568,15 +2580,15 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>by its name a layer of every machine</source>
-        <translation>dal nome, uno strato di ogni macchina</translation>
+        <translation>a giudicare dal nome, un layer di ogni macchina</translation>
     </message>
     <message>
         <source>by its name a layer of the control planes</source>
-        <translation>dal nome, uno strato dei control plane</translation>
+        <translation>a giudicare dal nome, un layer dei control plane</translation>
     </message>
     <message>
         <source>by its name a layer of the workers</source>
-        <translation>dal nome, uno strato dei worker</translation>
+        <translation>a giudicare dal nome, un layer dei worker</translation>
     </message>
     <message numerus="yes">
         <source>%n variable(s)</source>
@@ -2619,7 +2631,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>The Terraform project is too much to work out; import what “tofu show -json” prints</source>
-        <translation>Il progetto Terraform è troppo da calcolare; importa ciò che stampa “tofu show -json”</translation>
+        <translation>Il progetto Terraform è troppo complesso da valutare; importa ciò che stampa “tofu show -json”</translation>
     </message>
     <message>
         <source>is one of several files of variables; name only the one that counts</source>
@@ -2667,7 +2679,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>is sensitive, or not known without Terraform</source>
-        <translation>è riservato, o non si conosce senza Terraform</translation>
+        <translation>è un dato sensibile, o non si conosce senza Terraform</translation>
     </message>
     <message>
         <source>has a login in it, and a castle is no place for one</source>
@@ -2679,7 +2691,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>a castle&apos;s installer is of the Image Factory</source>
-        <translation>l&apos;installer di un castello viene dalla Image Factory</translation>
+        <translation>l&apos;installer di un castello viene dall&apos;Image Factory</translation>
     </message>
     <message>
         <source>is no address</source>
@@ -2695,7 +2707,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>%1 is sensitive, and a castle is in clear</source>
-        <translation>%1 è riservato, e un castello è in chiaro</translation>
+        <translation>%1 è un dato sensibile, e un castello è in chiaro</translation>
     </message>
     <message>
         <source>a further disk has no size; name it in dataDisks of the group</source>
@@ -2754,7 +2766,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Asking the machines…</source>
-        <translation>Richiesta alle macchine…</translation>
+        <translation>Interrogazione delle macchine…</translation>
     </message>
     <message>
         <source>S&amp;top the import</source>
@@ -2769,11 +2781,11 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>This castle was imported from your cluster. Nothing is saved or deployed yet; review what was assumed and left out.</source>
-        <translation>Questo castello è importato dal tuo cluster. Ancora nessun salvataggio né deploy; controlla ciò che è stato supposto e tralasciato.</translation>
+        <translation>Questo castello è stato importato dal tuo cluster. Ancora nessun salvataggio né deploy; controlla ciò che è stato ipotizzato e tralasciato.</translation>
     </message>
     <message>
         <source>What was read, assumed and left out</source>
-        <translation>Ciò che è stato letto, supposto e tralasciato</translation>
+        <translation>Ciò che è stato letto, ipotizzato e tralasciato</translation>
     </message>
     <message>
         <source>What</source>
@@ -2809,7 +2821,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>&amp;Ask the machines</source>
-        <translation>Chiedi alle &amp;macchine</translation>
+        <translation>Interroga le &amp;macchine</translation>
     </message>
     <message>
         <source>Reads from the machines that the talosconfig leads to, and changes nothing there</source>
@@ -3233,6 +3245,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <comment>castle</comment>
         <translation>Nuovo</translation>
     </message>
+    <message>
+        <source>Lab as %1</source>
+        <translation>Lab come %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::MainWindow</name>
@@ -3475,7 +3491,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Keeps new pods off the machine</source>
-        <translation>Tiene i nuovi pod lontani dalla macchina</translation>
+        <translation>Impedisce di schedulare nuovi pod sulla macchina</translation>
     </message>
     <message>
         <source>&amp;Drain…</source>
@@ -3933,6 +3949,25 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     </message>
 </context>
 <context>
+    <name>castello::PortDialog</name>
+    <message>
+        <source>%1 at %2: portability report</source>
+        <translation>%1 su %2: rapporto di portabilità</translation>
+    </message>
+    <message>
+        <source>Portability report</source>
+        <translation>Rapporto di portabilità</translation>
+    </message>
+    <message>
+        <source>Cost: %1</source>
+        <translation>Costo: %1</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <translation>C&amp;ontinua</translation>
+    </message>
+</context>
+<context>
     <name>castello::Preflight</name>
     <message>
         <source>the host %1</source>
@@ -4179,7 +4214,7 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     </message>
     <message>
         <source>This server runs Proxmox VE %1, which knows no rights on bridges, answers other calls in another way and gets no security updates any more; update it to 8.0 or later.</source>
-        <translation>Questo server usa Proxmox VE %1, che non conosce permessi sui bridge, risponde ad altre chiamate in modo diverso e non riceve più aggiornamenti di sicurezza; aggiornalo alla 8.0 o successiva.</translation>
+        <translation>Questo server usa Proxmox VE %1, che non supporta i permessi sui bridge, risponde ad altre chiamate in modo diverso e non riceve più aggiornamenti di sicurezza; aggiornalo alla 8.0 o successiva.</translation>
     </message>
 </context>
 <context>
@@ -4392,7 +4427,7 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     </message>
     <message>
         <source>a load balancer pool in no network</source>
-        <translation>un pool del load balancer in nessuna rete</translation>
+        <translation>un pool del load balancer che non è in nessuna rete</translation>
     </message>
     <message>
         <source>text that is no certificate</source>
@@ -4564,7 +4599,7 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     </message>
     <message>
         <source>an address, authority or login of a source that is none</source>
-        <translation>un indirizzo, un&apos;autorità o un accesso di una sorgente non valido</translation>
+        <translation>un indirizzo, una CA o credenziali non validi in una sorgente</translation>
     </message>
     <message>
         <source>a release with a known fault</source>
@@ -4633,6 +4668,26 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>an OpenTofu project that cannot be written</source>
         <translation>un progetto OpenTofu che non si può scrivere</translation>
+    </message>
+    <message>
+        <source>a machine for which there is no instance type</source>
+        <translation>una macchina per cui non c’è un tipo di istanza</translation>
+    </message>
+    <message>
+        <source>a network or an address that a VPC cannot have</source>
+        <translation>una rete o un indirizzo che una VPC non può avere</translation>
+    </message>
+    <message>
+        <source>a Talos that is too old, or kept from the internet</source>
+        <translation>un Talos troppo vecchio, o senza accesso a internet</translation>
+    </message>
+    <message>
+        <source>a region or zones that are none</source>
+        <translation>una regione o zone che non esistono</translation>
+    </message>
+    <message>
+        <source>machines in a cloud and elsewhere</source>
+        <translation>macchine in un cloud e altrove</translation>
     </message>
 </context>
 <context>
@@ -4808,6 +4863,18 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>&amp;Replace and deploy</source>
         <translation>&amp;Sostituisci e fai il deploy</translation>
     </message>
+    <message>
+        <source>Porta&amp;bility report…</source>
+        <translation>Rapporto di porta&amp;bilità…</translation>
+    </message>
+    <message>
+        <source>Shows what becomes of the castle in its cloud, and what it costs there</source>
+        <translation>Mostra che cosa diventa il castello nel suo cloud, e quanto costa lì</translation>
+    </message>
+    <message>
+        <source>The castle has no cloud: add one from the palette</source>
+        <translation>Il castello non ha un cloud: aggiungine uno dalla tavolozza</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunController</name>
@@ -4832,6 +4899,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
             <numerusform>Il castello ha %n errore; prima correggilo, vedi Problemi.</numerusform>
             <numerusform>Il castello ha %n errori; prima correggili, vedi Problemi.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
+        <translation>Il deploy del castello su %1 non è possibile; Castello ▸ Rapporto di portabilità dice perché.</translation>
     </message>
 </context>
 <context>
@@ -5106,7 +5177,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The certificate was issued for %1, not for %2. That is common when a server is reached by IP address.</source>
-        <translation>Il certificato è emesso per %1, non per %2. È comune quando un server viene raggiunto tramite indirizzo IP.</translation>
+        <translation>Il certificato è stato emesso per %1, non per %2. È comune quando un server viene raggiunto tramite indirizzo IP.</translation>
     </message>
     <message>
         <source>Signed by %1, valid until %2.</source>
@@ -5422,7 +5493,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Health is unknown</source>
-        <translation>Salute sconosciuta</translation>
+        <translation>Stato di salute sconosciuto</translation>
     </message>
     <message numerus="yes">
         <source>%n need(s) attention</source>
@@ -5949,7 +6020,7 @@ Dopo: %2</translation>
     <message>
         <source>“%1” does not fit here. Write it like %2.</source>
         <comment>value, examples</comment>
-        <translation>“%1” non va bene qui. Scrivi come %2.</translation>
+        <translation>“%1” non va bene qui. Scrivilo come %2.</translation>
     </message>
     <message>
         <source>That looks like a secret; secrets never go in a castle file</source>
@@ -6115,7 +6186,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>machines that are to hold data get the label %1, and on others Longhorn makes no disks any more. Those that it has stay in use, and nothing restarts</source>
-        <translation>le macchine che devono contenere dati ricevono l’etichetta %1, e sulle altre Longhorn non crea più dischi. Quelli che ha restano in uso, e non si riavvia nulla</translation>
+        <translation>le macchine che devono contenere dati ricevono la label %1, e sulle altre Longhorn non crea più dischi. Quelli che ha restano in uso, e non si riavvia nulla</translation>
     </message>
     <message>
         <source>%1 is protected, and without components.longhorn every volume that Longhorn keeps would be lost; put it back, or set metadata.protected to false</source>
@@ -6170,7 +6241,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>it has the tags of one of our machines and no deploy made it, as with a copy made by hand; remove these tags, and it is yours</source>
-        <translation>ha i tag di una delle nostre macchine e nessun deploy l&apos;ha creata, come in una copia fatta a mano; rimuovendo questi tag, la VM diventa di chi l&apos;ha copiata</translation>
+        <translation>ha i tag di una delle nostre macchine e nessun deploy l&apos;ha creata, come in una copia fatta a mano; rimuovi questi tag e la VM è tua</translation>
     </message>
     <message>
         <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
@@ -6218,7 +6289,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>VM %1 is left alone: %2</source>
-        <translation>la VM %1 viene lasciata stare: %2</translation>
+        <translation>la VM %1 non viene toccata: %2</translation>
     </message>
     <message>
         <source>VM %1 is locked by its host (%2); what is to be done to it fails until that ends</source>
@@ -6491,7 +6562,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The cluster&apos;s endpoint is an address in none of them, or a name, so it does not tell which one that is.</source>
-        <translation>L’endpoint del cluster è un indirizzo in nessuna di esse, o un nome, quindi non dice quale sia.</translation>
+        <translation>L’endpoint del cluster è un indirizzo esterno a tutte, o un nome, quindi non dice quale sia.</translation>
     </message>
     <message>
         <source>The pool %1 is in none of the networks</source>
@@ -6527,7 +6598,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Images cannot be tagged with the branch “%1”</source>
-        <translation>Le immagini non possono essere etichettate con il branch “%1”</translation>
+        <translation>Le immagini non si possono taggare con il branch “%1”</translation>
     </message>
     <message>
         <source>Take one of letters, digits, dots and dashes: main.</source>
@@ -6671,7 +6742,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Take it out, revoke it, and keep a new one with “castello secret set NAME”; credentials names it.</source>
-        <translation>Toglilo, revocalo e conservane uno nuovo con “castello secret set NOME”; credentials lo nomina.</translation>
+        <translation>Toglilo, revocalo e conservane uno nuovo con “castello secret set NOME”; indicane il nome in credentials.</translation>
     </message>
     <message>
         <source>This remote is an example; enter the address of your own repository</source>
@@ -6755,7 +6826,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Labels of kubernetes.io are its own; take a domain of yours. With one that is refused, the machine gets none at all.</source>
-        <translation>Le etichette di kubernetes.io sono le sue; prendi un tuo dominio. Con una rifiutata, la macchina non ne riceve nessuna.</translation>
+        <translation>Le label di kubernetes.io sono riservate; usa un tuo dominio. Se una viene rifiutata, la macchina non ne riceve nessuna.</translation>
     </message>
     <message>
         <source>Remove the label</source>
@@ -6819,8 +6890,8 @@ Dopo: %2</translation>
     <message numerus="yes">
         <source>%n control planes tolerate no more failures than one fewer; use an odd number</source>
         <translation>
-            <numerusform>Con %n control plane non si tollerano più guasti che con uno in meno; scegli un numero dispari</numerusform>
-            <numerusform>Con %n control plane non si tollerano più guasti che con uno in meno; scegli un numero dispari</numerusform>
+            <numerusform>Con %n control plane si tollera lo stesso numero di guasti che con uno in meno; scegli un numero dispari</numerusform>
+            <numerusform>Con %n control plane si tollera lo stesso numero di guasti che con uno in meno; scegli un numero dispari</numerusform>
         </translation>
     </message>
     <message>
@@ -7189,11 +7260,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 to take the snapshot</source>
-        <translation>in attesa che %1 prenda lo snapshot</translation>
+        <translation>in attesa che %1 riceva lo snapshot</translation>
     </message>
     <message>
         <source>%1 did not take the snapshot; run this again</source>
-        <translation>%1 non ha preso lo snapshot; esegui di nuovo questo comando</translation>
+        <translation>%1 non ha accettato lo snapshot; esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>etcd to come up on %1</source>
@@ -7490,11 +7561,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 to say whether it has etcd data</source>
-        <translation>che %1 dica se ha dati di etcd</translation>
+        <translation>in attesa che %1 dica se ha dati di etcd</translation>
     </message>
     <message>
         <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
-        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo riporta; per iniziare un cluster nuovo e vuoto, distruggi il castello ed esegui di nuovo il deploy</translation>
+        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo ripristina; per iniziare un cluster nuovo e vuoto, distruggi il castello ed esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>time to be synced and the container runtime to be healthy</source>
@@ -7542,19 +7613,19 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Flux to read the repository</source>
-        <translation>che Flux legga il repository</translation>
+        <translation>in attesa che Flux legga il repository</translation>
     </message>
     <message>
         <source>Flux to read the repository: %1</source>
-        <translation>che Flux legga il repository: %1</translation>
+        <translation>in attesa che Flux legga il repository: %1</translation>
     </message>
     <message>
         <source>this deploy key to be registered at the repository&apos;s server, to read and to write: %1</source>
-        <translation>la registrazione di questa deploy key presso il server del repository, in lettura e scrittura: %1</translation>
+        <translation>in attesa che questa deploy key sia registrata sul server del repository, in lettura e scrittura: %1</translation>
     </message>
     <message>
         <source>this deploy key to be registered at the repository&apos;s server, to read only: %1</source>
-        <translation>che questa deploy key sia registrata sul server del repository, in sola lettura: %1</translation>
+        <translation>in attesa che questa deploy key sia registrata sul server del repository, in sola lettura: %1</translation>
     </message>
     <message>
         <source>Flux cannot open an encrypted file of the workloads repository: it was encrypted for other keys than the cluster&apos;s. Encrypt it for secrets.cluster as well, push it, and deploy again</source>
@@ -7570,11 +7641,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Flux to begin with it</source>
-        <translation>che Flux inizi</translation>
+        <translation>in attesa che Flux inizi</translation>
     </message>
     <message>
         <source>%1 to be read</source>
-        <translation>che %1 sia letto</translation>
+        <translation>in attesa della lettura di %1</translation>
     </message>
     <message>
         <source>%1 has everything</source>
@@ -7582,7 +7653,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 to take the changes</source>
-        <translation>che %1 accetti le modifiche</translation>
+        <translation>in attesa che %1 accetti le modifiche</translation>
     </message>
     <message numerus="yes">
         <source>%n file(s) changed in %1</source>
@@ -7597,11 +7668,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the API to take %1</source>
-        <translation>che l’API accetti %1</translation>
+        <translation>in attesa che l’API accetti %1</translation>
     </message>
     <message>
         <source>%1 to run</source>
-        <translation>che %1 sia in funzione</translation>
+        <translation>in attesa che %1 sia in funzione</translation>
     </message>
     <message>
         <source>%1 runs</source>
@@ -7692,7 +7763,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Flux to let go of %1</source>
-        <translation>in attesa che Flux lasci andare %1</translation>
+        <translation>in attesa che Flux smetta di gestire %1</translation>
     </message>
     <message>
         <source>the workloads repository still asks for Longhorn, in lines that somebody changed: take %1 out there, and deploy again. Nothing was removed</source>
@@ -7744,7 +7815,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 to take the castle&apos;s files</source>
-        <translation>che %1 prenda i file del castello</translation>
+        <translation>in attesa che %1 riceva i file del castello</translation>
     </message>
     <message>
         <source>%1; kept at %2</source>
@@ -7756,7 +7827,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the cluster to tell its certificates</source>
-        <translation>che il cluster riferisca i suoi certificati</translation>
+        <translation>in attesa dei certificati del cluster</translation>
     </message>
     <message>
         <source>the certificates of this cluster may not be kept, and the next one has to ask for new ones: %1</source>
@@ -7859,11 +7930,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 does not let us in; load a key that may into the ssh-agent (ssh-add), or register yours there</source>
-        <translation>%1 non ci lascia entrare; carica nell’ssh-agent una chiave autorizzata (ssh-add), o registra lì la tua</translation>
+        <translation>%1 nega l&apos;accesso; carica nell’ssh-agent una chiave autorizzata (ssh-add), o registra lì la tua</translation>
     </message>
     <message>
         <source>%1 does not let us in; keep a token that may with “castello secret set NAME”, and name it in the castle as the repository&apos;s credentials</source>
-        <translation>%1 non ci lascia entrare; conserva un token autorizzato con “castello secret set NOME” e indicalo nel castello come credentials del repository</translation>
+        <translation>%1 nega l&apos;accesso; conserva un token autorizzato con “castello secret set NOME” e indicalo nel castello come credentials del repository</translation>
     </message>
     <message>
         <source>this computer does not know the server of %1; connect to it once with ssh, compare the fingerprint, and try again</source>
@@ -7907,11 +7978,11 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
-        <translation>a Git è stato detto di modificare %1 lungo la strada (.gitattributes, filter=%2), cosa che Castello non sa fare; togli gitops.infrastructure dal castello e fai tu il commit dei suoi file</translation>
+        <translation>a Git è stato detto di applicare un filtro a %1 (.gitattributes, filter=%2), cosa che Castello non sa fare; togli gitops.infrastructure dal castello e fai tu il commit dei suoi file</translation>
     </message>
     <message>
         <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
-        <translation>%1 ha commit che mancano a %2; prendili lì (git pull) e riprova</translation>
+        <translation>%1 ha commit che mancano a %2; scaricali lì (git pull) e riprova</translation>
     </message>
     <message>
         <source>%1 has files already, and %2 is no clone of it; clone it, and move the castle&apos;s files into the clone</source>
@@ -8012,7 +8083,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 shows a certificate that the pinned authority did not sign, or that is not valid now (fingerprint %2); check that the address belongs to this server. If its authority was made anew and you trust it, pin that one.</source>
-        <translation>%1 mostra un certificato che l&apos;autorità fissata non ha firmato, o che ora non è valido (impronta %2); controlla che l&apos;indirizzo sia di questo server. Se la sua autorità è stata rifatta ed è fidata, fissa quella.</translation>
+        <translation>%1 mostra un certificato che l&apos;autorità fissata non ha firmato, o che ora non è valido (impronta %2); controlla che l&apos;indirizzo sia di questo server. Se la sua autorità è stata ricreata ed è attendibile, fissa quella.</translation>
     </message>
     <message>
         <source>%1 shows a certificate that the cluster&apos;s own authority did not sign (fingerprint %2); check that the address belongs to this cluster and that the secrets bundle is its own.</source>
@@ -8052,7 +8123,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The image factory %1 does not hand out the image; try again later.</source>
-        <translation>La image factory %1 non fornisce l&apos;immagine; riprova più tardi.</translation>
+        <translation>L&apos;Image Factory %1 non fornisce l&apos;immagine; riprova più tardi.</translation>
     </message>
     <message>
         <source>The kubeconfig cannot be used: “%1” is missing or wrong; fetch it again from a control plane.</source>
@@ -8219,7 +8290,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 did not answer the login; try again.</source>
-        <translation>%1 non ha risposto all&apos;accesso; riprova.</translation>
+        <translation>%1 non ha risposto alla richiesta di accesso; riprova.</translation>
     </message>
     <message>
         <source>The second factor of %1 works in a browser only; make an API token and use that.</source>
@@ -8247,7 +8318,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>The server has been out of reach for minutes, so that nobody knows how the task %1 %2 ended. Once it answers again, run this again: it looks first.</source>
-        <translation>Il server è irraggiungibile da minuti, quindi nessuno sa come sia finita l&apos;operazione %1 %2. Quando risponde di nuovo, ripeti: prima viene controllato lo stato.</translation>
+        <translation>Il server è irraggiungibile da minuti, quindi nessuno sa come sia finito il task %1 %2. Quando risponde di nuovo, ripeti: prima viene controllato lo stato.</translation>
     </message>
     <message>
         <source>The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.</source>
@@ -8311,7 +8382,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>this computer to download the image: %1 %</source>
-        <translation>che questo computer scarichi l&apos;immagine: %1 %</translation>
+        <translation>in attesa che questo computer scarichi l&apos;immagine: %1 %</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
@@ -8319,7 +8390,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>this computer to download the image for another host</source>
-        <translation>che questo computer scarichi l&apos;immagine per un altro host</translation>
+        <translation>in attesa che questo computer scarichi l&apos;immagine per un altro host</translation>
     </message>
     <message>
         <source>the folder %1 cannot be made</source>
@@ -8331,7 +8402,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the image is still being copied to %1; deploy again when it is there</source>
-        <translation>l’immagine si sta ancora copiando su %1; ripeti il deploy quando è arrivata</translation>
+        <translation>la copia dell’immagine su %1 è ancora in corso; ripeti il deploy quando è finita</translation>
     </message>
     <message>
         <source>the image to be copied to %1</source>
@@ -8347,7 +8418,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>the image to be sent to %1: %2 %</source>
-        <translation>l&apos;invio dell&apos;immagine a %1: %2 %</translation>
+        <translation>in attesa dell&apos;invio dell&apos;immagine a %1: %2 %</translation>
     </message>
     <message>
         <source>half of the image lies on %1, left by a copy that was broken off; remove %2 there and deploy again</source>
@@ -8596,7 +8667,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
-        <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su uno storage che può</translation>
+        <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su uno storage che li supporta</translation>
     </message>
     <message>
         <source>the template %1 on %2 has no disk</source>
@@ -8650,7 +8721,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>There is a VM %1 on %2, %3. Unless its task still runs it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 there.</source>
-        <translation>Su %2 c’è una VM %1, %3. Se il suo task non è ancora in corso è un residuo: fai eseguire lì da un amministratore qm unlock %1 e qm destroy %1.</translation>
+        <translation>Su %2 c’è una VM %1, %3. A meno che il suo task sia ancora in corso, è un residuo: fai eseguire lì da un amministratore qm unlock %1 e qm destroy %1.</translation>
     </message>
     <message>
         <source>which the token may not see</source>
@@ -8730,7 +8801,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>what became of VM %1; an answer was lost</source>
-        <translation>che cosa ne è della VM %1; una risposta è andata persa</translation>
+        <translation>in attesa di sapere che ne è della VM %1; una risposta è andata persa</translation>
     </message>
     <message>
         <source>is up to date</source>
@@ -9039,7 +9110,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 broke off before it said whether it was done; look at the machine before repeating it.</source>
-        <translation>%1 ha interrotto prima di dire se l&apos;operazione è stata eseguita; controlla la macchina prima di ripeterla.</translation>
+        <translation>%1 ha interrotto la connessione prima di dire se l&apos;operazione è stata eseguita; controlla la macchina prima di ripeterla.</translation>
     </message>
     <message>
         <source>%1 does not accept this; correct what it names.</source>
@@ -9428,10 +9499,6 @@ Dopo: %2</translation>
         <translation>numero di argomenti errato</translation>
     </message>
     <message>
-        <source>the only other provider is “lab”; without --provider the castle&apos;s own are used</source>
-        <translation>l&apos;unico altro provider è “lab”; senza --provider si usano quelli del castello</translation>
-    </message>
-    <message>
         <source>--speed takes a number from 1 to 1000</source>
         <translation>--speed richiede un numero da 1 a 1000</translation>
     </message>
@@ -9442,10 +9509,6 @@ Dopo: %2</translation>
     <message>
         <source>--hours takes a number from 1 to 87600</source>
         <translation>--hours accetta un numero da 1 a 87600</translation>
-    </message>
-    <message>
-        <source>simulated machines instead of the castle&apos;s own</source>
-        <translation>macchine simulate invece di quelle proprie del castello</translation>
     </message>
     <message>
         <source>lab speed, times real time: 1 to 1000</source>
@@ -9545,7 +9608,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
-        <translation>guarda i server Proxmox del castello: certificato, token, permessi, storage</translation>
+        <translation>controlla i server Proxmox del castello: certificato, token, permessi, storage</translation>
     </message>
     <message>
         <source>print what an administrator runs there to make a token with just the rights needed</source>
@@ -9772,7 +9835,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Waiting for %1</source>
-        <translation>In attesa di %1</translation>
+        <translation>%1</translation>
     </message>
     <message>
         <source>%1 is read without a key.</source>
@@ -10848,7 +10911,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>The window, its dialogs and TLS with Ed25519 work.</source>
-        <translation>La finestra, i suoi dialoghi e TLS con Ed25519 funzionano.</translation>
+        <translation>La finestra, le finestre di dialogo e TLS con Ed25519 funzionano.</translation>
     </message>
     <message>
         <source>“%1” holds an age identity, which is sent to no server; name the entry of a token. If you did not write this castle, do not trust it</source>
@@ -10860,7 +10923,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>not Ready at this moment: %1. If that lasts, a deploy says what Talos knows of it</source>
-        <translation>in questo momento non Ready: %1. Se dura, un deploy dice che cosa ne sa Talos</translation>
+        <translation>in questo momento non Ready: %1. Se persiste, un deploy dice che cosa ne sa Talos</translation>
     </message>
     <message>
         <source>with “cni: none” the deploy stops where the pod network is due, unless a patch brings one; with “cni: cilium” Castello installs it</source>
@@ -10876,7 +10939,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 %2 runs, and it is upgraded one minor version at a time: %3. Write each, or its newest patch release, as versions.%4 and deploy</source>
-        <translation>È in esecuzione %1 %2, che si aggiorna di una versione minore alla volta: %3. Scrivi ciascuna, o la sua patch più recente, in versions.%4 ed esegui il deploy</translation>
+        <translation>È in esecuzione %1 %2, che si aggiorna di una versione minor alla volta: %3. Scrivi ciascuna, o la sua patch più recente, in versions.%4 ed esegui il deploy</translation>
     </message>
     <message>
         <source>This is %1, written or by default, and it reaches to %2. %3 is free.</source>
@@ -10900,7 +10963,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>This does not fit here; write it like %1</source>
-        <translation>Questo qui non va bene; scrivilo come %1</translation>
+        <translation>Questo valore non va bene qui; scrivilo come %1</translation>
     </message>
     <message>
         <source>This is no certificate; paste the PEM of the authority that signed the server&apos;s</source>
@@ -10928,7 +10991,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn enters the host&apos;s iscsid</source>
-        <translation>Su queste macchine il workloadIsolation di Talos è spento, perché Longhorn entra nell&apos;iscsid dell&apos;host</translation>
+        <translation>Su queste macchine il workloadIsolation di Talos è disattivato, perché Longhorn entra nell&apos;iscsid dell&apos;host</translation>
     </message>
     <message>
         <source>Longhorn is untested with this contract; v1.13 is the safe choice.</source>
@@ -10936,11 +10999,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” is no login of a registry; keep USER:PASSWORD there</source>
-        <translation>“%1” non è un accesso a un registry; salva lì UTENTE:PASSWORD</translation>
+        <translation>“%1” non contiene le credenziali di un registry; salva lì UTENTE:PASSWORD</translation>
     </message>
     <message>
         <source>Talos to be in its stage “running”</source>
-        <translation>che Talos sia nella fase “running”</translation>
+        <translation>in attesa che Talos sia nella fase “running”</translation>
     </message>
     <message>
         <source>this computer must reach it; or name your own as sources.imageFactory, or bring the image as a file: “castello images add FILE”</source>
@@ -10952,7 +11015,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; install yours with “castello kubeconfig FILE”, then deploy again</source>
-        <translation>la macchina si è unita e le serve una rete dei pod, che con “cni: none” non viene installata; installa la tua con “castello kubeconfig FILE”, poi ripeti il deploy</translation>
+        <translation>la macchina è entrata nel cluster e le serve una rete dei pod, che con “cni: none” non viene installata; installa la tua con “castello kubeconfig FILE”, poi ripeti il deploy</translation>
     </message>
     <message>
         <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
@@ -10960,7 +11023,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Talos to run from its disk</source>
-        <translation>che Talos parta dal suo disco</translation>
+        <translation>in attesa che Talos parta dal suo disco</translation>
     </message>
     <message>
         <source>Deleting takes Datastore.Allocate, which lets a token delete anything on %1, so Castello asks for it nowhere. As root on %2 run: pvesm free %3</source>
@@ -11048,15 +11111,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 cannot be built: %2 is not in the repository</source>
-        <translation>%1 non si può costruire: %2 non è nel repository</translation>
+        <translation>La build di %1 non riesce: %2 non è nel repository</translation>
     </message>
     <message>
         <source>Put it back, or take out what names it.</source>
-        <translation>Rimettilo, oppure togli ciò che lo nomina.</translation>
+        <translation>Rimettilo, oppure togli ciò che vi fa riferimento.</translation>
     </message>
     <message>
         <source>%1 cannot be built: %2 leads back to itself</source>
-        <translation>%1 non si può costruire: %2 rimanda a sé stesso</translation>
+        <translation>La build di %1 non riesce: %2 rimanda a sé stesso</translation>
     </message>
     <message>
         <source>Take this entry out.</source>
@@ -11064,7 +11127,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 cannot be built: a file is no YAML</source>
-        <translation>%1 non si può costruire: un file non è YAML</translation>
+        <translation>La build di %1 non riesce: un file non è YAML</translation>
     </message>
     <message>
         <source>%1 has an encrypted file and no spec.decryption</source>
@@ -11141,7 +11204,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 is for Renovate, should you let it in; versions that it raises are taken over into the castle</source>
-        <translation>%1 serve a Renovate, se lo lasci entrare; le versioni che alza vengono riprese nel castello</translation>
+        <translation>%1 serve a Renovate, se decidi di usarlo; le versioni che aggiorna vengono riprese nel castello</translation>
     </message>
     <message>
         <source>gotk-components.yaml names its controllers, so that Renovate keeps them all</source>
@@ -11161,15 +11224,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Traefik is rolled out anew: it redirects to HTTPS only with cert-manager, and permanently only with production certificates</source>
-        <translation>Traefik ha un nuovo rollout: reindirizza a HTTPS solo con cert-manager, e in modo permanente solo con certificati di produzione</translation>
+        <translation>viene rifatto il rollout di Traefik: reindirizza a HTTPS solo con cert-manager, e in modo permanente solo con certificati di produzione</translation>
     </message>
     <message>
         <source>cert-manager is rolled out anew: it checks DNS challenges at public resolvers, not at your router</source>
-        <translation>cert-manager ha un nuovo rollout: verifica le challenge DNS su resolver pubblici, non sul tuo router</translation>
+        <translation>viene rifatto il rollout di cert-manager: verifica le challenge DNS su resolver pubblici, non sul tuo router</translation>
     </message>
     <message>
         <source>Cilium&apos;s agents are rolled out once: they get SYSLOG, also in the control planes&apos; configs, and a source that spares new clusters such a restart</source>
-        <translation>gli agent di Cilium hanno un rollout, una volta: ricevono SYSLOG, anche nelle configurazioni dei control plane, e una sorgente che risparmia questo riavvio ai nuovi cluster</translation>
+        <translation>viene rifatto una volta il rollout degli agent di Cilium: ricevono SYSLOG, anche nelle configurazioni dei control plane, e una sorgente che risparmia questo riavvio ai nuovi cluster</translation>
     </message>
     <message>
         <source>%1 went from %2 to %3 in the workloads repository; the castle&apos;s file takes that over</source>
@@ -11201,7 +11264,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Browsers will warn of %1: its certificate is one of Let&apos;s Encrypt&apos;s staging</source>
-        <translation>I browser avviseranno per %1: il suo certificato viene dallo staging di Let’s Encrypt</translation>
+        <translation>I browser mostreranno un avviso per %1: il suo certificato viene dallo staging di Let’s Encrypt</translation>
     </message>
     <message>
         <source>Once that one has come, write production.</source>
@@ -11245,7 +11308,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Keep them in an encrypted Secret below apps/, and name that in the values.</source>
-        <translation>Conservali in un Secret cifrato sotto apps/, e nomina quello nei valori.</translation>
+        <translation>Conservali in un Secret cifrato sotto apps/, e fai riferimento a quello nei valori.</translation>
     </message>
     <message>
         <source>This must name an entry of the key store that begins with “alerts”; “castello secret set alerts” keeps the webhook&apos;s address there</source>
@@ -11253,7 +11316,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Prometheus cannot work in so little; write 1GiB or more</source>
-        <translation>Prometheus non può lavorare in così poco; scrivi 1GiB o più</translation>
+        <translation>Prometheus non può funzionare con così poco spazio; scrivi 1GiB o più</translation>
     </message>
     <message>
         <source>Flux&apos;s own manifest could not be fetched: %1. Generate again later, or let “flux bootstrap” write %2.</source>
@@ -11474,11 +11537,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>discovery is off, so only those are known that the talosconfig names; add the others with “talosctl config node”</source>
-        <translation>la discovery è spenta, quindi sono note solo quelle indicate dal talosconfig; aggiungi le altre con “talosctl config node”</translation>
+        <translation>la discovery è disattivata, quindi sono note solo quelle indicate dal talosconfig; aggiungi le altre con “talosctl config node”</translation>
     </message>
     <message>
         <source>ask the machines that this talosconfig leads to; nothing is changed there</source>
-        <translation>chiedi alle macchine a cui porta questo talosconfig; lì non cambia nulla</translation>
+        <translation>interroga le macchine a cui porta questo talosconfig; lì non cambia nulla</translation>
     </message>
     <message>
         <source>make a castle of a living cluster, or of its files or folder: machine configs, talhelper, topf, Terraform</source>
@@ -11486,7 +11549,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>take over the secrets of a cluster that lives: of its machines, a secrets.yaml, a control plane&apos;s config or a Terraform state, also encrypted by SOPS; - is standard input</source>
-        <translation>prendi i segreti di un cluster in funzione: dalle sue macchine, da un secrets.yaml, dalla configurazione di un control plane o da uno state di Terraform, anche cifrati con SOPS; - è lo standard input</translation>
+        <translation>importa i segreti di un cluster in funzione: dalle sue macchine, da un secrets.yaml, dalla configurazione di un control plane o da uno state di Terraform, anche cifrati con SOPS; - è lo standard input</translation>
     </message>
     <message>
         <source>name the files or the folder of a cluster, or a talosconfig with --from-cluster</source>
@@ -11494,7 +11557,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Before a deploy, look at what was assumed and left out.</source>
-        <translation>Prima di un deploy, controlla ciò che è stato supposto e tralasciato.</translation>
+        <translation>Prima di un deploy, controlla ciò che è stato ipotizzato e tralasciato.</translation>
     </message>
     <message>
         <source>name either the file with the secrets, or a talosconfig with --from-cluster</source>
@@ -11511,8 +11574,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message numerus="yes">
         <source>%n more, which --json names</source>
         <translation>
-            <numerusform>%n altro, che --json nomina</numerusform>
-            <numerusform>altri %n, che --json nomina</numerusform>
+            <numerusform>%n altro, che --json elenca</numerusform>
+            <numerusform>altri %n, che --json elenca</numerusform>
         </translation>
     </message>
     <message>
@@ -11565,7 +11628,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Fix what the message names, then run “castello flux reconcile”.</source>
-        <translation>Correggi ciò che il messaggio nomina, poi esegui “castello flux reconcile”.</translation>
+        <translation>Correggi ciò che il messaggio indica, poi esegui “castello flux reconcile”.</translation>
     </message>
     <message>
         <source>See that its names lead to the castle, or that the DNS token is valid; its events say what was refused.</source>
@@ -12102,7 +12165,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“%1” may mean several workloads; name one of these: %2</source>
-        <translation>“%1” può indicare più workload; nomina uno di questi: %2</translation>
+        <translation>“%1” può indicare più workload; scegli uno di questi: %2</translation>
     </message>
     <message>
         <source>No machine, workload or pod is called “%1”; “castello health FILE --all” lists what there is</source>
@@ -12202,7 +12265,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 is no machine of this castle; it has: %2</source>
-        <translation>%1 non è una macchina di questo castello; esso ha: %2</translation>
+        <translation>%1 non è una macchina di questo castello; ci sono: %2</translation>
     </message>
     <message>
         <source>The restart was stopped; restart the machine again, or deploy, to finish it.</source>
@@ -12221,7 +12284,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the cluster has changed since you were asked, and nothing was done; ask again to see what would happen now</source>
-        <translation>il cluster è cambiato da quando ti è stato chiesto, e non è stato fatto nulla; chiedi di nuovo per vedere che cosa accadrebbe ora</translation>
+        <translation>il cluster è cambiato dopo la richiesta di conferma, e non è stato fatto nulla; chiedi di nuovo per vedere che cosa accadrebbe ora</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 has ended a watch.</source>
@@ -12241,7 +12304,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>begin with so many of the last; -1 is all, 100 if not said</source>
-        <translation>comincia con gli ultimi, in questo numero; -1 è tutto, 100 se non indicato</translation>
+        <translation>quanti degli ultimi mostrare all&apos;inizio; -1 è tutto, 100 se non indicato</translation>
     </message>
     <message>
         <source>of the container&apos;s run before this one</source>
@@ -12265,19 +12328,19 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>drain and restart a machine, or roll out a workload anew</source>
-        <translation>fai il drain di una macchina e riavviala, o rifai il rollout di un workload</translation>
+        <translation>fa il drain di una macchina e la riavvia, o rifà il rollout di un workload</translation>
     </message>
     <message>
         <source>keep new pods off a machine</source>
-        <translation>tieni i nuovi pod lontani da una macchina</translation>
+        <translation>impedisce di schedulare nuovi pod su una macchina</translation>
     </message>
     <message>
         <source>cordon a machine and evict its pods</source>
-        <translation>metti in cordon una macchina e fai l&apos;eviction dei suoi pod</translation>
+        <translation>mette in cordon una macchina e fa l&apos;eviction dei suoi pod</translation>
     </message>
     <message>
         <source>let pods onto a machine again</source>
-        <translation>lascia tornare i pod su una macchina</translation>
+        <translation>consente di nuovo di schedulare pod su una macchina</translation>
     </message>
     <message>
         <source>set the replicas of a Deployment or StatefulSet</source>
@@ -12285,7 +12348,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>let something go wrong in the lab&apos;s clusters, full-disk for example; none ends it</source>
-        <translation>fa&apos; andare storto qualcosa nei cluster del lab, per esempio full-disk; none vi pone fine</translation>
+        <translation>simula un guasto nei cluster del lab, per esempio full-disk; none vi pone fine</translation>
     </message>
     <message>
         <source>warning: %1</source>
@@ -12317,7 +12380,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>“castello health FILE --provider lab” shows what comes of it.</source>
-        <translation>“castello health FILE --provider lab” mostra che cosa ne viene.</translation>
+        <translation>“castello health FILE --provider lab” ne mostra gli effetti.</translation>
     </message>
     <message>
         <source>“%1” is no number of replicas; write 0 or more</source>
@@ -12364,7 +12427,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Fix the controller or webhook that the message names.</source>
-        <translation>Sistema il controller o il webhook nominato dal messaggio.</translation>
+        <translation>Sistema il controller o il webhook indicato nel messaggio.</translation>
     </message>
     <message>
         <source>Objects of that kind are missing here, or are as they were last seen.</source>
@@ -12372,11 +12435,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>It has been restarted several times, and answers in between.</source>
-        <translation>È stato riavviato più volte, e nel frattempo risponde.</translation>
+        <translation>È stato riavviato più volte, e tra un riavvio e l&apos;altro risponde.</translation>
     </message>
     <message>
         <source>The claims of the replicas that go are deleted, with their data.</source>
-        <translation>I claim delle repliche che se ne vanno vengono eliminati, con i loro dati.</translation>
+        <translation>I claim delle repliche rimosse vengono eliminati, con i loro dati.</translation>
     </message>
     <message>
         <source>It stays so until its Helm release is upgraded; for good, change the release&apos;s values.</source>
@@ -12392,7 +12455,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Scale it up again: “castello scale”.</source>
-        <translation>Scalalo di nuovo: “castello scale”.</translation>
+        <translation>Aumenta di nuovo le repliche: “castello scale”.</translation>
     </message>
     <message>
         <source>%1 has no log of “%2”; its services are: %3</source>
@@ -12412,11 +12475,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>No container of %1 runs; its health says why</source>
-        <translation>Nessun container di %1 è in esecuzione; la sua salute dice perché</translation>
+        <translation>Nessun container di %1 è in esecuzione; il suo stato di salute dice perché</translation>
     </message>
     <message>
         <source>%1 declares no port; name the one that it listens on</source>
-        <translation>%1 non dichiara alcuna porta; indica quella su cui ascolta</translation>
+        <translation>%1 non dichiara alcuna porta; indica quella su cui è in ascolto</translation>
     </message>
     <message>
         <source>port %1 of this computer cannot be used; name another one</source>
@@ -12761,7 +12824,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Renu&amp;mber by DHCP</source>
-        <translation>Rinu&amp;mera via DHCP</translation>
+        <translation>Ca&amp;mbia gli IP via DHCP</translation>
     </message>
     <message>
         <source>A drill in the lab: every host reboots, which gives machines without a static address a new one</source>
@@ -12801,7 +12864,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1: Kubernetes 1.%2 no longer serves %3 as %4</source>
-        <translation>%1: Kubernetes 1.%2 non serve più %3 come %4</translation>
+        <translation>%1: Kubernetes 1.%2 non espone più %3 come %4</translation>
     </message>
     <message>
         <source>%1; delete it</source>
@@ -12896,7 +12959,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
-        <translation>l&apos;aggiornamento prosegue solo in un cluster sano, e è rimasto invano %1; consulta “castello health FILE”, poi ripeti il deploy</translation>
+        <translation>l&apos;aggiornamento prosegue solo in un cluster sano, ed è rimasto invano %1; consulta “castello health FILE”, poi ripeti il deploy</translation>
     </message>
     <message>
         <source>example: fine in the lab</source>
@@ -13081,7 +13144,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 has a new volume, and its backup was not restored. “castello restore FILE %1 %2” brings that back; to keep the new one, take the claim out of %3</source>
-        <translation>%1 ha un volume nuovo, e il suo backup non è stato ripristinato. “castello restore FILE %1 %2” lo riporta; per tenere quello nuovo, togli il claim da %3</translation>
+        <translation>%1 ha un volume nuovo, e il suo backup non è stato ripristinato. “castello restore FILE %1 %2” lo ripristina; per tenere quello nuovo, togli il claim da %3</translation>
     </message>
     <message>
         <source>line %1: %2. Correct it, or take the file from Git; without it volumes begin empty</source>
@@ -13105,7 +13168,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Kubernetes has heard from %1 within the last minute; wait, and try again</source>
-        <translation>Kubernetes ha avuto notizie da %1 nell’ultimo minuto; attendi e riprova</translation>
+        <translation>Kubernetes ha ricevuto un segnale da %1 nell’ultimo minuto; attendi e riprova</translation>
     </message>
     <message>
         <source>%1 says that its VM runs, or is locked</source>
@@ -13117,7 +13180,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>The HA manager has fenced its host %1.</source>
-        <translation>Il gestore HA ha fatto il fencing del suo host %1.</translation>
+        <translation>L’HA manager ha fatto il fencing del suo host %1.</translation>
     </message>
     <message>
         <source>Nothing proves that it is off: a host that is only cut off does not answer either. If it still runs, two machines write to the same volumes and destroy them. Go on only if you have seen that %1 has no power.</source>
@@ -13158,7 +13221,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the upgrade has waited in vain for %1, and leaves it alone. Open its console: if it starts again and again, choose the older Talos in its boot menu, and keep that with “talosctl rollback”; if the menu has none, destroy its VM, which a deploy with the old versions makes anew. Then deploy again</source>
-        <translation>l’aggiornamento ha atteso invano %1, e non la tocca più. Apri la sua console: se si riavvia di continuo, scegli il Talos precedente nel menu di avvio e mantienilo con “talosctl rollback”; se nel menu non c’è, distruggi la sua VM, che un deploy con le vecchie versioni ricrea. Poi rifai il deploy</translation>
+        <translation>l’aggiornamento è rimasto invano %1, e non tocca più la macchina. Apri la sua console: se si riavvia di continuo, scegli il Talos precedente nel menu di avvio e mantienilo con “talosctl rollback”; se nel menu non c’è, distruggi la sua VM, che un deploy con le vecchie versioni ricrea. Poi rifai il deploy</translation>
     </message>
     <message>
         <source>%1 cannot pull %2, and stays on its release. See that this release exists, that the machine reaches its registry and that its disk has room; then deploy again</source>
@@ -13170,7 +13233,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>these pods have no controller that could be held back, and ran on; their backups are as after a power cut: %1</source>
-        <translation>questi pod non hanno un controller che si possa trattenere, e sono rimasti in esecuzione; i loro backup sono come dopo un blackout: %1</translation>
+        <translation>questi pod non hanno un controller che si possa sospendere, e sono rimasti in esecuzione; i loro backup sono come dopo un blackout: %1</translation>
     </message>
     <message numerus="yes">
         <source>%n volume(s) backed up, and listed in %1</source>
@@ -13271,15 +13334,15 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 to be bound to the restored volume</source>
-        <translation>in attesa che %1 sia legato al volume ripristinato</translation>
+        <translation>in attesa che %1 sia associato al volume ripristinato</translation>
     </message>
     <message>
         <source>%1 is not bound to the restored volume: a pod that has it does not end. See to that, and restore again</source>
-        <translation>%1 non è legato al volume ripristinato: un pod che lo usa non termina. Risolvi il problema e ripristina di nuovo</translation>
+        <translation>%1 non è associato al volume ripristinato: un pod che lo usa non termina. Risolvi il problema e ripristina di nuovo</translation>
     </message>
     <message>
         <source>these pods do not end: %1. If their machine is dead, mark it with “castello out-of-service”</source>
-        <translation>questi pod non terminano: %1. Se la loro macchina è morta, segnala con “castello out-of-service”</translation>
+        <translation>questi pod non terminano: %1. Se la loro macchina è morta, contrassegnala con “castello out-of-service”</translation>
     </message>
     <message numerus="yes">
         <source>%n pod(s) with volumes to end</source>
@@ -13310,7 +13373,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>it is faulted, and cannot be read; bring its machines back</source>
-        <translation>è faulted, e non si può leggere; riporta in vita le sue macchine</translation>
+        <translation>è faulted, e non si può leggere; rimetti in funzione le sue macchine</translation>
     </message>
     <message>
         <source>it is new; try again</source>
@@ -13378,7 +13441,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>make no last backup of the volumes</source>
-        <translation>non fare un ultimo backup dei volumi</translation>
+        <translation>non fa un ultimo backup dei volumi</translation>
     </message>
     <message>
         <source>you have seen that its host, which does not answer, has no power</source>
@@ -13402,11 +13465,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>do what is due, for cron: an etcd snapshot by schedule, the list of volumes, renewing exported configs</source>
-        <translation>fai ciò che è in scadenza, per cron: lo snapshot periodico di etcd, l’elenco dei volumi, il rinnovo delle configurazioni esportate</translation>
+        <translation>esegue ciò che è in scadenza, per cron: lo snapshot periodico di etcd, l’elenco dei volumi, il rinnovo delle configurazioni esportate</translation>
     </message>
     <message>
         <source>ask the Image Factory for new releases of Talos, and show what the castle can be upgraded to</source>
-        <translation>chiedi all’Image Factory le nuove release di Talos, e mostra a cosa si può aggiornare il castello</translation>
+        <translation>chiede all’Image Factory le nuove release di Talos, e mostra a cosa si può aggiornare il castello</translation>
     </message>
     <message>
         <source>No claim has a volume of Longhorn.</source>
@@ -13697,7 +13760,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>do not ask what lives: for a castle that has no machines</source>
-        <translation>non chiedere che cosa è in funzione: per un castello senza macchine</translation>
+        <translation>non chiede che cosa è in funzione: per un castello senza macchine</translation>
     </message>
     <message>
         <source>write the castle as an OpenTofu project, which takes over what lives</source>
@@ -13733,6 +13796,509 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Not on disk yet. “%1” writes it to %2.</source>
         <translation>Non è ancora su disco. “%1” lo scrive in %2.</translation>
+    </message>
+    <message>
+        <source>Availability zone</source>
+        <translation>Zona di disponibilità</translation>
+    </message>
+    <message>
+        <source>instance ID</source>
+        <translation>ID dell’istanza</translation>
+    </message>
+    <message>
+        <source>%1 lives with smaller or fewer disks, or another architecture, than the castle says, and Castello changes neither at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
+        <translation>%1 ha dischi più piccoli o meno numerosi, o un’altra architettura, rispetto al castello, e su AWS Castello non cambia né gli uni né l’altra. Riscrivi i vecchi valori; aggiungi un gruppo con quelli nuovi, poi togli il vecchio</translation>
+    </message>
+    <message>
+        <source>the castle lives in the zones %1, and its VPC cannot get others; write those again, or destroy it first</source>
+        <translation>il castello si trova nelle zone %1, e la sua VPC non può averne altre; riscrivi quelle, oppure prima distruggilo</translation>
+    </message>
+    <message>
+        <source>the load balancer is gone, by whose name the machines know their cluster; destroy it with --without-data and deploy it anew, from its last backups</source>
+        <translation>il load balancer, dal cui nome le macchine riconoscono il loro cluster, non c’è più; distruggi il castello con --without-data e rifai il deploy, dagli ultimi backup</translation>
+    </message>
+    <message>
+        <source>at AWS the castle costs %1</source>
+        <translation>su AWS il castello costa %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2 vCPUs, %3)</source>
+        <translation>%1 (%2 vCPU, %3)</translation>
+    </message>
+    <message>
+        <source>encrypted gp3 volumes, the system disk of %1 at least; they go with their instance</source>
+        <translation>volumi gp3 cifrati, il disco di sistema di almeno %1; vengono eliminati con la loro istanza</translation>
+    </message>
+    <message>
+        <source>Talos&apos;s official AMI; each new machine installs Longhorn&apos;s extensions and reboots once</source>
+        <translation>l’AMI ufficiale di Talos; ogni nuova macchina installa le estensioni di Longhorn e si riavvia una volta</translation>
+    </message>
+    <message>
+        <source>Talos&apos;s official AMI</source>
+        <translation>l’AMI ufficiale di Talos</translation>
+    </message>
+    <message>
+        <source>every image must be built for arm64</source>
+        <translation>ogni immagine deve essere compilata per arm64</translation>
+    </message>
+    <message>
+        <source>a VPC %1 in one zone, where each machine has its address, and a public one</source>
+        <translation>una VPC %1 in una zona, dove ogni macchina ha il suo indirizzo e uno pubblico</translation>
+    </message>
+    <message>
+        <source>a VPC %1 with a subnet in each zone; AWS gives the addresses</source>
+        <translation>una VPC %1 con una subnet in ogni zona; gli indirizzi li assegna AWS</translation>
+    </message>
+    <message>
+        <source>the VPC&apos;s own name and time servers; IPv4 only</source>
+        <translation>i server DNS e NTP della VPC; solo IPv4</translation>
+    </message>
+    <message>
+        <source>left out: a machine has one card there</source>
+        <translation>omessa: lì una macchina ha una sola scheda di rete</translation>
+    </message>
+    <message>
+        <source>the name of a network load balancer</source>
+        <translation>il nome di un network load balancer</translation>
+    </message>
+    <message>
+        <source>left out: Services of type LoadBalancer, but for the ingress, stay pending</source>
+        <translation>omesso: i Service di tipo LoadBalancer, tranne l’ingress, restano in pending</translation>
+    </message>
+    <message>
+        <source>ports 80 and 443 of that balancer, open to the internet; applications see its address, not the visitor&apos;s</source>
+        <translation>le porte 80 e 443 di quel load balancer, aperte a internet; le applicazioni vedono il suo indirizzo, non quello del visitatore</translation>
+    </message>
+    <message>
+        <source>lead home until you point them at the balancer, by CNAME</source>
+        <translation>portano a casa finché non li fai puntare al load balancer, con un CNAME</translation>
+    </message>
+    <message>
+        <source>the APIs of Talos and Kubernetes are open to the internet, behind certificates; name your networks to narrow that</source>
+        <translation>le API di Talos e Kubernetes sono aperte a internet, protette da certificati; indica le tue reti per restringere l’accesso</translation>
+    </message>
+    <message>
+        <source>“%1” is no region; write one like eu-central-1</source>
+        <translation>“%1” non è una regione; scrivine una come eu-central-1</translation>
+    </message>
+    <message>
+        <source>Write up to %1 zones by their letters: [a, b, c]</source>
+        <translation>Scrivi fino a %1 zone con le loro lettere: [a, b, c]</translation>
+    </message>
+    <message>
+        <source>The VPC cannot be %1; take an IPv4 network from /16 to /%2</source>
+        <translation>La VPC non può essere %1; scegli una rete IPv4 da /16 a /%2</translation>
+    </message>
+    <message>
+        <source>At AWS a castle has IPv4 only; switch dualStack off</source>
+        <translation>Su AWS un castello ha solo IPv4; disattiva dualStack</translation>
+    </message>
+    <message>
+        <source>AWS keeps %1 for itself; begin at %2</source>
+        <translation>AWS riserva %1 per sé; comincia da %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach a VPC that has IPv4 only</source>
+        <translation>%1 non può raggiungere una VPC che ha solo IPv4</translation>
+    </message>
+    <message>
+        <source>Castello chooses instance types up to 8 cores and 32GiB; name one for %1, like m7i.4xlarge</source>
+        <translation>Castello sceglie tipi di istanza fino a 8 core e 32GiB; indicane uno per %1, come m7i.4xlarge</translation>
+    </message>
+    <message>
+        <source>“%1” is no instance type; write one like t3.large</source>
+        <translation>“%1” non è un tipo di istanza; scrivine uno come t3.large</translation>
+    </message>
+    <message>
+        <source>At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones</source>
+        <translation>Su AWS un castello richiede Talos v1.13 e il contratto v1.10; scegli questi o successivi</translation>
+    </message>
+    <message>
+        <source>At AWS machines find each other by Talos&apos;s discovery service; switch offline off</source>
+        <translation>Su AWS le macchine si trovano tramite il servizio di discovery di Talos; disattiva offline</translation>
+    </message>
+    <message>
+        <source>about $%1 an hour, $%2 a month, without traffic: prices on demand in us-east-1 of July 2026; Europe is about 15% dearer</source>
+        <translation>circa %1 $ all’ora, %2 $ al mese, traffico escluso: prezzi on demand in us-east-1 di luglio 2026; l’Europa costa circa il 15% in più</translation>
+    </message>
+    <message>
+        <source>%1. On top comes %2, whose price Castello does not know</source>
+        <translation>%1. Si aggiunge %2, di cui Castello non conosce il prezzo</translation>
+    </message>
+    <message>
+        <source>the same replicas; a deploy begins with empty volumes</source>
+        <translation>le stesse repliche; un deploy comincia con volumi vuoti</translation>
+    </message>
+    <message>
+        <source>the same bucket: “castello move” brings the data</source>
+        <translation>lo stesso bucket: “castello move” porta i dati</translation>
+    </message>
+    <message>
+        <source>“castello move” brings the data, if %1 is reached from the internet</source>
+        <translation>“castello move” porta i dati, se %1 è raggiungibile da internet</translation>
+    </message>
+    <message>
+        <source>data cannot move: the NFS target is at home, so there are no backups there. Take an S3 bucket</source>
+        <translation>i dati non si possono spostare: la destinazione NFS è a casa, quindi lì non ci sono backup. Usa un bucket S3</translation>
+    </message>
+    <message>
+        <source>data cannot move without backups in an S3 bucket</source>
+        <translation>i dati non si possono spostare senza backup in un bucket S3</translation>
+    </message>
+    <message>
+        <source>the same Talos, Kubernetes, pod network, machine names, labels and taints</source>
+        <translation>gli stessi Talos, Kubernetes, rete dei pod, nomi delle macchine, label e taint</translation>
+    </message>
+    <message>
+        <source>%1, so that both can live at a time</source>
+        <translation>%1, così i due possono coesistere</translation>
+    </message>
+    <message>
+        <source>secrets of its own, in %1</source>
+        <translation>segreti propri, in %1</translation>
+    </message>
+    <message>
+        <source>the same manifests, and your own of apps/%1</source>
+        <translation>gli stessi manifest, e i tuoi in apps/%1</translation>
+    </message>
+    <message>
+        <source>%1, and folders named %2 in the same repository</source>
+        <translation>%1, e cartelle di nome %2 nello stesso repository</translation>
+    </message>
+    <message>
+        <source>are sent as they are: see that they name no disk, card or address of the house</source>
+        <translation>vengono inviate così come sono: controlla che non nominino dischi, schede o indirizzi di casa</translation>
+    </message>
+    <message>
+        <source>servers of your own must be reached from the internet</source>
+        <translation>i tuoi server devono essere raggiungibili da internet</translation>
+    </message>
+    <message>
+        <source>must be reached from the internet</source>
+        <translation>deve essere raggiungibile da internet</translation>
+    </message>
+    <message>
+        <source>Carries over as it is</source>
+        <translation>Resta com’è</translation>
+    </message>
+    <message>
+        <source>Becomes something else</source>
+        <translation>Diventa altro</translation>
+    </message>
+    <message>
+        <source>Needs you</source>
+        <translation>Richiede un tuo intervento</translation>
+    </message>
+    <message>
+        <source>Cannot be deployed there</source>
+        <translation>Impedisce il deploy</translation>
+    </message>
+    <message>
+        <source>no group names a host of “%1”; write those into the groups&apos; hosts</source>
+        <translation>nessun gruppo indica un host di “%1”; scrivili negli hosts dei gruppi</translation>
+    </message>
+    <message>
+        <source>A cluster lives wholly at “%1” or not at all</source>
+        <translation>Un cluster risiede su “%1” per intero o per niente</translation>
+    </message>
+    <message>
+        <source>Leave the groups at home; “--provider %1” deploys a replica there.</source>
+        <translation>Lascia i gruppi a casa; “--provider %1” fa lì il deploy di una replica.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both have machines, each with its own data; destroy the one that you do not need, and move again</source>
+        <translation>%1 e %2 hanno entrambi delle macchine, ognuno con i propri dati; distruggi quello che non ti serve e ripeti lo spostamento</translation>
+    </message>
+    <message>
+        <source>%1 has no machines, so there is nothing to move; a deploy makes %2</source>
+        <translation>%1 non ha macchine, quindi non c’è nulla da spostare; un deploy crea %2</translation>
+    </message>
+    <message>
+        <source>the volumes of %1 cannot move: that takes components.backups with an S3 bucket. Add it and deploy, or move with --without-data and lose them</source>
+        <translation>i volumi di %1 non si possono spostare: serve components.backups con un bucket S3. Aggiungilo e fai il deploy, oppure sposta con --without-data e perdili</translation>
+    </message>
+    <message>
+        <source>the system extensions to be installed</source>
+        <translation>in attesa che le estensioni di sistema siano installate</translation>
+    </message>
+    <message>
+        <source>the system extensions could not be installed on %1; deploy again</source>
+        <translation>impossibile installare le estensioni di sistema su %1; ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>%1 still lacks %2 after installing %3; look at its console</source>
+        <translation>a %1 manca ancora %2 dopo l’installazione di %3; guarda la sua console</translation>
+    </message>
+    <message>
+        <source>the deploy has waited in vain for %1; look at its console, and deploy again</source>
+        <translation>il deploy è rimasto invano %1; guarda la sua console e ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>is gone</source>
+        <translation>non c’è più</translation>
+    </message>
+    <message>
+        <source>the load balancer is gone again; deploy once more</source>
+        <translation>il load balancer è sparito di nuovo; ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>is there</source>
+        <translation>c’è</translation>
+    </message>
+    <message>
+        <source>is %1, at %2</source>
+        <translation>è %1, su %2</translation>
+    </message>
+    <message>
+        <source>is stopped</source>
+        <translation>è ferma</translation>
+    </message>
+    <message>
+        <source>the instance %1 is gone; plan again</source>
+        <translation>l’istanza %1 non c’è più; rifai il piano</translation>
+    </message>
+    <message>
+        <source>Volumes cost money until somebody deletes them, in the EC2 console.</source>
+        <translation>I volumi costano finché qualcuno non li elimina, nella console di EC2.</translation>
+    </message>
+    <message>
+        <source>the volume %1 of %2</source>
+        <translation>il volume %1 da %2</translation>
+    </message>
+    <message>
+        <source>a load balancer or target group that is not the castle&apos;s has the name %1, and is left alone; delete it, or rename the castle&apos;s provider</source>
+        <translation>un load balancer o un target group che non è del castello si chiama %1, e non viene toccato; eliminalo, oppure rinomina il provider del castello</translation>
+    </message>
+    <message>
+        <source>the VPC</source>
+        <translation>in attesa della VPC</translation>
+    </message>
+    <message>
+        <source>the load balancer</source>
+        <translation>in attesa del load balancer</translation>
+    </message>
+    <message>
+        <source>the target group %1</source>
+        <translation>in attesa del target group %1</translation>
+    </message>
+    <message>
+        <source>the listener on port %1</source>
+        <translation>in attesa del listener sulla porta %1</translation>
+    </message>
+    <message>
+        <source>%1 to be deleted</source>
+        <translation>in attesa dell’eliminazione di %1</translation>
+    </message>
+    <message>
+        <source>port %1 of the load balancer to lead there</source>
+        <translation>in attesa che la porta %1 del load balancer porti lì</translation>
+    </message>
+    <message>
+        <source>the load balancer has taken %1, so AWS gives the machine another private address</source>
+        <translation>il load balancer ha preso %1, quindi AWS dà alla macchina un altro indirizzo privato</translation>
+    </message>
+    <message>
+        <source>the instance to run</source>
+        <translation>in attesa che l’istanza sia in esecuzione</translation>
+    </message>
+    <message>
+        <source>AWS has terminated the new instance %1; deploy again</source>
+        <translation>AWS ha terminato la nuova istanza %1; ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>the instance to be terminated</source>
+        <translation>in attesa che l’istanza sia terminata</translation>
+    </message>
+    <message>
+        <source>the instance to stop</source>
+        <translation>in attesa che l’istanza si fermi</translation>
+    </message>
+    <message>
+        <source>the instance to be a %1</source>
+        <translation>in attesa che l’istanza sia una %1</translation>
+    </message>
+    <message>
+        <source>Sidero Labs has published no AMI %1; take another release of Talos, or another region</source>
+        <translation>Sidero Labs non ha pubblicato l’AMI %1; scegli un’altra versione di Talos o un’altra regione</translation>
+    </message>
+    <message>
+        <source>the castle needs %1 vCPUs, and the account may run %2 in %3</source>
+        <translation>il castello richiede %1 vCPU, e l’account può usarne %2 in %3</translation>
+    </message>
+    <message>
+        <source>ask for more: aws service-quotas request-service-quota-increase --region %1 --service-code ec2 --quota-code %2 --desired-value %3</source>
+        <translation>chiedine di più: aws service-quotas request-service-quota-increase --region %1 --service-code ec2 --quota-code %2 --desired-value %3</translation>
+    </message>
+    <message>
+        <source>the machines are made in the AWS account %1, as %2</source>
+        <translation>le macchine vengono create nell’account AWS %1, come %2</translation>
+    </message>
+    <message>
+        <source>this computer&apos;s clock is %1 seconds off AWS&apos;s, and certificates are made by it</source>
+        <translation>l’orologio di questo computer differisce di %1 secondi da quello di AWS, e i certificati si basano su di esso</translation>
+    </message>
+    <message>
+        <source>set the clock</source>
+        <translation>regola l’orologio</translation>
+    </message>
+    <message>
+        <source>%1 has no instances of type %2</source>
+        <translation>%1 non ha istanze di tipo %2</translation>
+    </message>
+    <message>
+        <source>name other zones for the provider, or another instanceType for the group</source>
+        <translation>indica altre zone per il provider, o un altro instanceType per il gruppo</translation>
+    </message>
+    <message>
+        <source>the rules of %1</source>
+        <translation>in attesa delle regole di %1</translation>
+    </message>
+    <message>
+        <source>old rules of %1 to go</source>
+        <translation>in attesa che le vecchie regole di %1 siano rimosse</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s VPC has other addresses than its network, and cannot change them; write the old ones again, or destroy it first</source>
+        <translation>la VPC del castello ha indirizzi diversi dalla sua rete, e non può cambiarli; riscrivi quelli vecchi, oppure prima distruggilo</translation>
+    </message>
+    <message>
+        <source>%1 stays, because %2 is in it, which is not the castle&apos;s; the VPC itself costs nothing. Move or delete that, and destroy again</source>
+        <translation>%1 resta, perché contiene %2, che non è del castello; la VPC in sé non costa nulla. Spostalo o eliminalo, e ripeti la distruzione</translation>
+    </message>
+    <message numerus="yes">
+        <source>AWS to release %n network interface(s)</source>
+        <translation>
+            <numerusform>in attesa che AWS rilasci %n interfaccia di rete</numerusform>
+            <numerusform>in attesa che AWS rilasci %n interfacce di rete</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the subnet in %1</source>
+        <translation>in attesa della subnet in %1</translation>
+    </message>
+    <message>
+        <source>the internet gateway</source>
+        <translation>in attesa dell’internet gateway</translation>
+    </message>
+    <message>
+        <source>the internet gateway to be attached</source>
+        <translation>in attesa che l’internet gateway sia collegato</translation>
+    </message>
+    <message>
+        <source>the route to the internet</source>
+        <translation>in attesa della route verso internet</translation>
+    </message>
+    <message>
+        <source>the security group “%1”</source>
+        <translation>in attesa del security group “%1”</translation>
+    </message>
+    <message>
+        <source>%1 to be detached</source>
+        <translation>in attesa che %1 sia scollegato</translation>
+    </message>
+    <message>
+        <source>A region where the same castle can be deployed, beside the one at home or in its place.</source>
+        <translation>Una regione dove fare il deploy dello stesso castello, accanto a quello di casa o al suo posto.</translation>
+    </message>
+    <message>
+        <source>For a replica: choose %1 as the provider</source>
+        <translation>Per una replica: scegli %1 come provider</translation>
+    </message>
+    <message>
+        <source>name a provider of the castle with --to</source>
+        <translation>indica un provider del castello con --to</translation>
+    </message>
+    <message>
+        <source>lab: simulated machines; a cloud of the castle: its replica there; lab/CLOUD: that, simulated</source>
+        <translation>lab: macchine simulate; un cloud del castello: la sua replica lì; lab/CLOUD: la stessa, simulata</translation>
+    </message>
+    <message>
+        <source>a provider of the castle</source>
+        <translation>un provider del castello</translation>
+    </message>
+    <message>
+        <source>show what becomes of the castle in a cloud, and what it costs; nothing is contacted</source>
+        <translation>mostra che cosa diventa il castello in un cloud, e quanto costa; non contatta nessuno</translation>
+    </message>
+    <message>
+        <source>take the castle to a cloud or back, with the data of its volumes</source>
+        <translation>porta il castello in un cloud o lo riporta indietro, con i dati dei suoi volumi</translation>
+    </message>
+    <message>
+        <source>print the IAM policy that Castello needs at AWS</source>
+        <translation>stampa la policy IAM di cui Castello ha bisogno su AWS</translation>
+    </message>
+    <message>
+        <source>make the lab&apos;s AWS difficult: quota VCPUS, sold-out TYPE (or none), requests PER-SECOND</source>
+        <translation>simula problemi nell’AWS del lab: quota VCPUS, sold-out TYPE (o none), requests PER-SECOND</translation>
+    </message>
+    <message>
+        <source>So it is until “castello lab reset”.</source>
+        <translation>Resta così fino a “castello lab reset”.</translation>
+    </message>
+    <message>
+        <source>the castle has no cloud “%1”; add to its providers: %1: {type: aws, region: eu-central-1}</source>
+        <translation>il castello non ha un cloud “%1”; aggiungi ai suoi provider: %1: {type: aws, region: eu-central-1}</translation>
+    </message>
+    <message>
+        <source>a move goes between a cloud and the castle&apos;s other providers; name where it lives now with --provider</source>
+        <translation>uno spostamento avviene tra un cloud e gli altri provider del castello; indica dove si trova ora con --provider</translation>
+    </message>
+    <message>
+        <source>1 of 3: back up %1, and switch its machines off</source>
+        <translation>1 di 3: fare il backup di %1 e spegnere le sue macchine</translation>
+    </message>
+    <message>
+        <source>2 of 3: deploy %1, and restore</source>
+        <translation>2 di 3: fare il deploy di %1 e ripristinare</translation>
+    </message>
+    <message>
+        <source>3 of 3: destroy %1</source>
+        <translation>3 di 3: distruggere %1</translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. It is destroyed once they are healthy there.</source>
+        <translation>%1 viene salvato e spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Viene distrutto quando lì sono sane.</translation>
+    </message>
+    <message>
+        <source>that is left to do although it was run, so the move stops here; run it again</source>
+        <translation>questo resta da fare anche se è stato eseguito, quindi lo spostamento si ferma qui; eseguilo di nuovo</translation>
+    </message>
+    <message>
+        <source>Done: the castle lives as %1.</source>
+        <translation>Fatto: il castello ora è in funzione come %1.</translation>
+    </message>
+    <message>
+        <source>Point the applications&apos; names at %1.</source>
+        <translation>Fai puntare i nomi delle applicazioni a %1.</translation>
+    </message>
+    <message>
+        <source>Point the applications&apos; names home again.</source>
+        <translation>Fai puntare di nuovo a casa i nomi delle applicazioni.</translation>
+    </message>
+    <message>
+        <source>the castle cannot live at “%1” as it is; “castello port FILE --to %1” says why</source>
+        <translation>il castello non può funzionare su “%1” così com’è; “castello port FILE --to %1” dice perché</translation>
+    </message>
+    <message>
+        <source>Cost: %1</source>
+        <translation>Costo: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 and move again; or, if that data is not needed, destroy %3</source>
+        <translation>%1 non ha i dati di %2, quindi ciò che resta di %3 non viene toccato. Distruggi %1 e ripeti lo spostamento; oppure, se quei dati non servono, distruggi %3</translation>
+    </message>
+    <message>
+        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Destroy that cluster first, or delete %3 to begin empty</source>
+        <translation>il volume di %1 è in uso in un altro cluster di questo castello, come dice %2, e due cluster ne mescolerebbero i backup. Distruggi prima quel cluster, oppure elimina %3 per partire da volumi vuoti</translation>
+    </message>
+    <message>
+        <source>the castle lives at %1 together, and a command works on all of it; leave --provider out</source>
+        <translation>il castello è distribuito su %1, e un comando agisce su tutto; ometti --provider</translation>
+    </message>
+    <message>
+        <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
+        <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni sono sane su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
     </message>
 </context>
 <context>
@@ -13800,31 +14366,31 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <name>castello::TofuCommand</name>
     <message>
         <source>Writes the castle as Terraform code, which takes over the machines that live</source>
-        <translation>Esporta come progetto Open&amp;Tofu…</translation>
-    </message>
-    <message>
-        <source>Folder of the OpenTofu project</source>
         <translation>Scrive il castello come codice Terraform, che importa le macchine esistenti</translation>
     </message>
     <message>
-        <source>Looking at what lives, for the OpenTofu project…</source>
+        <source>Folder of the OpenTofu project</source>
         <translation>Cartella del progetto OpenTofu</translation>
     </message>
     <message>
-        <source>The OpenTofu project lies in %1; begin with its README.md.</source>
+        <source>Looking at what lives, for the OpenTofu project…</source>
         <translation>Ricerca delle macchine esistenti, per il progetto OpenTofu…</translation>
     </message>
     <message>
-        <source>It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there.</source>
+        <source>The OpenTofu project lies in %1; begin with its README.md.</source>
         <translation>Il progetto OpenTofu è in %1; comincia dal suo README.md.</translation>
     </message>
     <message>
-        <source>Somebody changed these files, so they stay as they are: %1.</source>
+        <source>It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there.</source>
         <translation>È per il lab: dopo “tofu init”, esegui lì “castello lab exec -- tofu plan”.</translation>
     </message>
     <message>
-        <source>E&amp;xport as OpenTofu project…</source>
+        <source>Somebody changed these files, so they stay as they are: %1.</source>
         <translation>Qualcuno ha modificato questi file, che quindi restano come sono: %1.</translation>
+    </message>
+    <message>
+        <source>E&amp;xport as OpenTofu project…</source>
+        <translation>Esporta come progetto OpenTo&amp;fu…</translation>
     </message>
 </context>
 <context>
@@ -13996,7 +14562,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 is nothing that Proxmox VE does</source>
-        <translation>%1 non è qualcosa che Proxmox VE fa</translation>
+        <translation>%1 non è un&apos;operazione di Proxmox VE</translation>
     </message>
     <message>
         <source>VM %1 is gone; plan again</source>
@@ -14135,11 +14701,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Open or fold the &amp;bottom panels</source>
-        <translation>Apri o ripiega i pannelli in &amp;basso</translation>
+        <translation>Espandi o comprimi i pannelli in &amp;basso</translation>
     </message>
     <message>
         <source>Folds the panels below the canvas to their tabs, or opens them again</source>
-        <translation>Ripiega sulle loro schede i pannelli sotto il canvas, o li riapre</translation>
+        <translation>Riduce alle sole schede i pannelli sotto il canvas, o li riapre</translation>
     </message>
     <message>
         <source>Failure drills</source>
@@ -14237,7 +14803,7 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Premi
     </message>
     <message>
         <source>Left alone, because a person or another castle wrote or changed them: %1. Generate into another folder, or delete them to get them anew.</source>
-        <translation>Lasciati stare, perché una persona o un altro castello li ha scritti o modificati: %1. Genera in un&apos;altra cartella, oppure cancellali per averli nuovi.</translation>
+        <translation>Non toccati, perché una persona o un altro castello li ha scritti o modificati: %1. Genera in un&apos;altra cartella, oppure cancellali per averli nuovi.</translation>
     </message>
     <message>
         <source>No longer part of the castle; delete them if you do not need them: %1.</source>

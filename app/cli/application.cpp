@@ -30,6 +30,8 @@ const QHash<QString, Command> &commands()
         {u"plan"_s, plan},
         {u"deploy"_s, deploy},
         {u"destroy"_s, destroy},
+        {u"port"_s, port},
+        {u"move"_s, moveCastle},
         {u"adopt"_s, adopt},
         {u"status"_s, status},
         {u"health"_s, health},
@@ -57,6 +59,7 @@ const QHash<QString, Command> &commands()
         {u"report"_s, report},
         {u"rehearse"_s, rehearse},
         {u"provider check"_s, providerCheck},
+        {u"provider policy"_s, awsPolicy},
         {u"provider commands"_s, providerCommands},
         {u"set"_s, setValue},
         {u"new"_s, newCastle},
@@ -79,6 +82,7 @@ const QHash<QString, Command> &commands()
         {u"lab status"_s, labStatus},
         {u"lab reset"_s, labReset},
         {u"lab stop"_s, labStop},
+        {u"lab aws"_s, labAws},
         {u"lab exec"_s, labExec},
         {u"lab add-vm"_s, labAddVm},
         {u"lab clone-vm"_s, labCloneVm},
@@ -142,7 +146,9 @@ int runApplication(int argc, char **argv)
     if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
         return Console(false).fail(ready.error());
     }
-    const Console console(arguments->isJson);
+    const bool namesLab = arguments->isLab() && !arguments->provider.isEmpty();
+    const Console console(
+        arguments->isJson, namesLab ? u"lab/"_s + arguments->provider : arguments->provider);
     const Interrupt interrupt;
     QTimer::singleShot(0, &application, [&] {
         runCommand(commands().value(arguments->command), *arguments, &console, interrupt.token());

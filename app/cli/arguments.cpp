@@ -84,7 +84,10 @@ Result<Arguments> parseArguments(const QStringList &words)
         || arguments.positional.size() > command->mostPositional) {
         return wrongUsage(Text::tr("wrong number of arguments"), *command);
     }
-    arguments.provider = parser.value(u"provider"_s);
+    const QString provider = parser.value(u"provider"_s);
+    arguments.isRehearsal = provider.section(u'/', 0, 0) == u"lab";
+    arguments.provider = arguments.isRehearsal ? provider.section(u'/', 1) : provider;
+    arguments.target = parser.value(u"to"_s);
     arguments.keys = parser.value(u"keys"_s);
     arguments.output = parser.value(u"out"_s);
     arguments.agreedPlan = parser.value(u"plan"_s);
@@ -104,11 +107,8 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isAll = parser.isSet(u"all"_s);
     arguments.follows = parser.isSet(u"follow"_s);
     arguments.isPrevious = parser.isSet(u"previous"_s);
-    if (!arguments.provider.isEmpty() && !arguments.isLab()) {
-        return wrongUsage(
-            Text::tr(
-                "the only other provider is “lab”; without --provider the castle's own are used"),
-            *command);
+    if (command->options.contains(u"to"_s) && arguments.target.isEmpty()) {
+        return wrongUsage(Text::tr("name a provider of the castle with --to"), *command);
     }
     if (parser.isSet(u"speed"_s)) {
         bool isNumber = false;

@@ -16,7 +16,9 @@ struct Arguments
 {
     QString command; ///< `lab status` counts as one command
     QStringList positional; ///< after the command's words
-    QString provider; ///< `lab`, or empty for the castle's own providers
+    bool isRehearsal = false; ///< --provider lab, or lab/NAME
+    QString provider; ///< NAME of --provider; empty = where the castle's groups say
+    QString target; ///< --to
     QString keys; ///< which key store: `keychain`, `environment` or `file:PATH`
     QString output; ///< --out
     QString agreedPlan; ///< --plan: the file of a plan that was agreed to
@@ -37,7 +39,7 @@ struct Arguments
     bool follows = false;
     bool isPrevious = false;
     std::optional<int> tail; ///< so many of the last; -1 = all
-    [[nodiscard]] bool isLab() const { return provider == QLatin1StringView("lab"); }
+    [[nodiscard]] bool isLab() const { return isRehearsal; }
 };
 
 /// Errors: InvalidInput with the usage of the command.

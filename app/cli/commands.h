@@ -16,6 +16,9 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> exportTofuProject(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> port(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> moveCastle(
+    Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> generate(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> plan(Arguments arguments, const Console *console, std::stop_token stop);
@@ -93,6 +96,9 @@ namespace castello::cli {
 [[nodiscard]] Async<int> labReset(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labExec(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> labAws(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> awsPolicy(
+    Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labStop(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labAddVm(
     Arguments arguments, const Console *console, std::stop_token stop);

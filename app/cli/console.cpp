@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 #include <QFile>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QTextStream>
 
 namespace castello::cli {
@@ -38,15 +39,24 @@ QString severityWord(Severity severity)
 
 } // namespace
 
-Console::Console(bool isJson)
+QString Console::atPlace(QString text) const
+{
+    static const QRegularExpression suggestion(
+        u"“castello [a-z -]+ FILE\\K(?! --(provider|to) )"_s);
+    return m_place.isEmpty() ? text : text.replace(suggestion, u" --provider "_s + m_place);
+}
+
+Console::Console(bool isJson, QString place)
     : m_isJson(isJson)
+    , m_place(std::move(place))
+
     , m_isTerminal(isInteractive())
 { }
 
 void Console::print(const QString &line) const
 {
     if (!m_isJson) {
-        write(stdout, line);
+        write(stdout, atPlace(line));
     }
 }
 
@@ -64,12 +74,12 @@ void Console::printJson(const QByteArray &json) const
 
 void Console::note(const QString &line) const
 {
-    write(stderr, line);
+    write(stderr, atPlace(line));
 }
 
 int Console::fail(const Error &error) const
 {
-    write(stderr, u"castello: %1"_s.arg(error.toString()));
+    write(stderr, u"castello: %1"_s.arg(atPlace(error.toString())));
     printJson({{u"error"_s, error.toString()}});
     return 1;
 }

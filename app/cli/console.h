@@ -14,7 +14,8 @@ namespace castello::cli {
 class Console
 {
 public:
-    explicit Console(bool isJson);
+    /// Commands that it suggests get `--provider` with `place`, unless that is empty.
+    explicit Console(bool isJson, QString place = {});
 
     [[nodiscard]] bool isJson() const { return m_isJson; }
 
@@ -35,7 +36,11 @@ public:
     [[nodiscard]] Result<void> confirm(const QString &question, const QString &expected) const;
 
 private:
+    [[nodiscard]] QString atPlace(QString text) const;
+
     bool m_isJson;
+    QString m_place;
+
     bool m_isTerminal;
 };
 

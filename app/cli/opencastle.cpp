@@ -8,11 +8,40 @@
 #include "backends/opening/lab/rehearsal.h"
 #include "backends/opening/opensite.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 #include "model/validate/obstacles.h"
+#include "model/validate/validate.h"
 
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A replica has rules of its own, which the file's findings do not show.
+Result<void> takeToProvider(const Arguments &arguments, OpenedCastle &opened)
+{
+    const auto there = checkedCastleAt(opened.castle, arguments.provider);
+    if (!there) {
+        return std::unexpected(there.error());
+    }
+    if (!arguments.provider.isEmpty() && there->providers.size() > 1) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("the castle lives at %1 together, and a command works on all of it; leave "
+                     "--provider out")
+                .arg(there->providers.keys().join(u", ")));
+    }
+    if (there->replica && countObstacles(validate(*there), opened.purpose) > 0) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr(
+                "the castle cannot live at “%1” as it is; “castello port FILE --to %1” says why")
+                .arg(there->replica->provider));
+    }
+    opened.castle = *there;
+    return {};
+}
+
+} // namespace
 
 Result<OpenedCastle> openCastle(const QString &path, const Console &console, Plan::Purpose purpose)
 {
@@ -26,7 +55,7 @@ Result<OpenedCastle> openCastle(const QString &path, const Console &console, Pla
             ErrorCode::InvalidInput, Text::tr("%1 has errors; nothing was done").arg(path));
     }
     const Castle castle = *document->castle();
-    return OpenedCastle {*std::move(document), castle};
+    return OpenedCastle {*std::move(document), castle, purpose};
 }
 
 Result<std::shared_ptr<KeyStore>> openKeyStore(const Arguments &arguments)
@@ -50,6 +79,9 @@ Async<ImportAccess> openImportAccess(Arguments arguments, std::stop_token stop)
 
 Async<SitePointer> openSite(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
+    if (const auto taken = takeToProvider(arguments, opened); !taken) {
+        co_return std::unexpected(taken.error());
+    }
     if (arguments.isLab()) {
         co_return co_await openRehearsal(opened.castle, arguments.speed, stop);
     }
@@ -73,6 +105,9 @@ Async<SitePointer> openLivingCastle(
 
 Async<SitePointer> openFiles(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
+    if (const auto taken = takeToProvider(arguments, opened); !taken) {
+        co_return std::unexpected(taken.error());
+    }
     if (arguments.isLab() || hasAssignedAddresses(opened.castle)) {
         co_return co_await openSite(arguments, opened, stop);
     }

@@ -55,7 +55,7 @@ void reportWarnings(const RunOutcome &outcome, const Plan &plan, const Console &
     }
 }
 
-int reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &console)
+void reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &console)
 {
     for (const auto &[id, error] : outcome.rootFailures) {
         const Step *step = plan.findStep(id);
@@ -74,7 +74,15 @@ int reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &c
                        "same command again to resume.")
                   .arg(outcome.succeeded)
                   .arg(outcome.notDone.size()));
-    return 1;
+}
+
+/// As it stands behind the file in a command.
+QString providerOption(const Site &site)
+{
+    QStringList place;
+    place += site.isLab ? QStringList {u"lab"_s} : QStringList();
+    place += site.castle.replica ? QStringList {site.castle.replica->provider} : QStringList();
+    return place.isEmpty() ? QString() : " --provider "_L1 + place.join(u'/');
 }
 
 Async<int> verify(
@@ -94,7 +102,7 @@ Async<int> verify(
             ? Text::tr("Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints "
                        "what kubectl needs.")
                   .arg(found.now.plan.machines.size())
-                  .arg(site->isLab ? u" --provider lab"_s : QString())
+                  .arg(providerOption(*site))
             : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "
                        "stay for the next time.")
                   .arg(site->castle.name));
@@ -102,6 +110,21 @@ Async<int> verify(
 }
 
 } // namespace
+
+Async<bool> runShown(PlannedWorld planned,
+    std::shared_ptr<Journal> journal,
+    const Console *console,
+    std::stop_token stop)
+{
+    Progress progress(console, planned.plan);
+    const RunEventSink sink = [&progress](const RunEvent &event) { progress.handle(event); };
+    CASTELLO_CO_TRY(outcome, carryOut(planned.cluster, journal, planned.plan, sink, stop));
+    reportWarnings(outcome, planned.plan, *console);
+    if (!outcome.isComplete()) {
+        reportFailures(outcome, planned.plan, *console);
+    }
+    co_return outcome.isComplete();
+}
 
 Async<int> runSite(SitePointer site,
     Plan::Purpose purpose,
@@ -126,12 +149,9 @@ Async<int> runSite(SitePointer site,
     if (const auto consent = askConsent(*site, planned.plan, given, *console); !consent) {
         co_return std::unexpected(consent.error());
     }
-    Progress progress(console, planned.plan);
-    const RunEventSink sink = [&progress](const RunEvent &event) { progress.handle(event); };
-    CASTELLO_CO_TRY(outcome, carryOut(planned.cluster, *journal, planned.plan, sink, stop));
-    reportWarnings(outcome, planned.plan, *console);
-    if (!outcome.isComplete()) {
-        co_return reportFailures(outcome, planned.plan, *console);
+    CASTELLO_CO_TRY(isComplete, runShown(planned, *journal, console, stop));
+    if (!isComplete) {
+        co_return 1;
     }
     CASTELLO_CO_TRY(
         code, verify(planned.cluster->site, planned.plan, journal->get(), console, stop));

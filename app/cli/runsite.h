@@ -15,6 +15,13 @@ struct Consent
     bool toNoBackup = false; ///< --without-data
 };
 
+/// Runs a plan that was agreed to, and tells how it goes; whether it came to its end. Errors: as
+/// carryOut.
+[[nodiscard]] Async<bool> runShown(PlannedWorld planned,
+    std::shared_ptr<Journal> journal,
+    const Console *console,
+    std::stop_token stop);
+
 /// Plan, ask, run, verify; the heart of deploy, destroy and rehearse. Returns the exit code.
 /// Errors: also Conflict when more would have to be done than was agreed to.
 [[nodiscard]] Async<int> runSite(SitePointer site,

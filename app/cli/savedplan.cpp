@@ -22,8 +22,9 @@ QJsonObject purposeOf(const CastleDocument &document, const Arguments &arguments
 {
     const QByteArray digest
         = QCryptographicHash::hash(document.text(), QCryptographicHash::Sha256).toHex();
+    const QString place = arguments.isLab() ? u"lab"_s : u"providers"_s;
     return {{u"castle"_s, QString::fromLatin1(digest)},
-        {u"place"_s, arguments.isLab() ? u"lab"_s : u"providers"_s}};
+        {u"place"_s, arguments.provider.isEmpty() ? place : place + u'/' + arguments.provider}};
 }
 
 } // namespace

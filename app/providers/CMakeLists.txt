@@ -2,4 +2,5 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_window PRIVATE connectdialog.h providerpage.cpp providerui.cpp)
 
+add_subdirectory(aws)
 add_subdirectory(proxmox)

@@ -12,6 +12,7 @@ target_sources(castello_window PRIVATE
     monitor/eventsmodel.cpp
     monitor/healthmodel.cpp
     passphraseprompt.cpp
+    portdialog.cpp
     quietlook.cpp
     runcontroller.cpp
     runjobs.cpp

@@ -6,6 +6,7 @@
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/run/journal.h"
+#include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 
 #include <QFileInfo>
@@ -58,10 +59,22 @@ Place RunController::place() const
     return d->place;
 }
 
-void RunController::setPlace(Place place)
+QString RunController::cloud() const
 {
-    if (place != d->place && !isBusy()) {
+    return d->cloud;
+}
+
+Castle RunController::castle() const
+{
+    return castleAt(d->session->castle(), d->cloud);
+}
+
+void RunController::setPlace(Place place, const QString &cloud)
+{
+    if ((place != d->place || cloud != d->cloud) && !isBusy()) {
         d->place = place;
+        d->cloud = cloud;
+
         d->followDocument();
         Q_EMIT placeChanged();
     }
@@ -69,7 +82,7 @@ void RunController::setPlace(Place place)
 
 QString RunController::obstacleAt(Place place) const
 {
-    const Castle &castle = d->session->castle();
+    const Castle castle = this->castle();
     if (place == Place::Lab) {
         return {};
     }
@@ -159,13 +172,12 @@ Result<JobSite> RunController::livingSite()
 
 QString RunController::journalFolder() const
 {
-    return journalFolder(d->session->castle(), d->place);
+    return journalFolder(castle(), d->place);
 }
 
 QString RunController::journalFolder(const Castle &castle, Place place)
 {
-    return place == Place::Lab ? rehearsalFolder(castle) + "/journal"_L1
-                               : castleStateFolder(castleIdOrRehearsalId(castle));
+    return journalFolderOf(castle, place == Place::Lab);
 }
 
 bool RunController::hasUnfinishedRun() const
@@ -176,7 +188,7 @@ bool RunController::hasUnfinishedRun() const
 std::optional<Place> RunController::placeOfUnfinishedRun() const
 {
     for (const Place place : {d->place, Place::Providers}) {
-        if (Journal::unfinishedPurpose(journalFolder(d->session->castle(), place))) {
+        if (Journal::unfinishedPurpose(journalFolder(castle(), place))) {
             return place;
         }
     }

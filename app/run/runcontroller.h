@@ -39,7 +39,13 @@ public:
     /// Whether a run that is on starts no more steps until it is told to go on.
     [[nodiscard]] bool isPaused() const;
     [[nodiscard]] Place place() const;
-    void setPlace(Place place);
+    /// The key of the cloud that the castle's replica is looked at in; empty = where its groups
+    /// say.
+    [[nodiscard]] QString cloud() const;
+    void setPlace(Place place, const QString &cloud = {});
+    /// The open castle as it lives there: castleAt.
+    [[nodiscard]] Castle castle() const;
+
     /// Why the castle as it is cannot be deployed there, translated, with what to do; empty when it
     /// can. Whether a credential is missing is known only when it is tried.
     [[nodiscard]] QString obstacleAt(Place place) const;

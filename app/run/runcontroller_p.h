@@ -53,6 +53,8 @@ public:
     DocumentSession *session;
     LiveState *live;
     Place place = Place::Lab;
+    QString cloud;
+
     double speed = 20;
     QString keyStoreName;
     std::shared_ptr<KeyStore> keys; ///< kept, because it may have been unlocked by a person

@@ -6,7 +6,9 @@
 #include "backends/engine/keystores.h"
 #include "backends/run/journal.h"
 #include "model/preview/preview.h"
+#include "model/providers/porting.h"
 #include "model/validate/obstacles.h"
+#include "model/validate/validate.h"
 
 #include <QtConcurrentRun>
 #include <QTimer>
@@ -45,12 +47,18 @@ void RunController::Private::setActivity(Activity next)
 
 void RunController::Private::followDocument()
 {
-    const Castle &castle = session->castle();
+    if (!cloud.isEmpty() && !cloudsOf(session->castle()).contains(cloud)) {
+        cloud.clear();
+        place = Place::Lab; // never the machines at home in its place
+        Q_EMIT q->placeChanged();
+    }
+    const Castle castle = q->castle();
     if (const QString now = identityOf(castle, place); now != identity) {
         identity = now;
         Q_EMIT q->castleChanged();
         live->setWorld({});
         live->setPlan({});
+        live->setCloud(cloud);
         quietLook.stop();
         if (activity == Activity::Planning) {
             q->cancel(); // nobody would look at it
@@ -85,15 +93,21 @@ Result<JobSite> RunController::Private::jobSite(Plan::Purpose purpose)
             tr("The castle has %n error(s); fix them first, see Problems.", nullptr, errors));
     }
     if (const QString obstacle = q->obstacleAt(place); !obstacle.isEmpty()) {
-        const bool isNowhere = session->castle().providers.isEmpty();
+        const bool isNowhere = q->castle().providers.isEmpty();
         return failure(isNowhere ? ErrorCode::NotFound : ErrorCode::InvalidInput, obstacle);
+    }
+    const Castle castle = q->castle();
+    if (!cloud.isEmpty() && countObstacles(validate(castle), purpose) > 0) {
+        return failure(ErrorCode::InvalidInput,
+            tr("The castle cannot be deployed at %1; Castle ▸ Portability report says why.")
+                .arg(cloud));
     }
     if (place == Place::Providers) {
         if (const auto opened = openKeys(); !opened) {
             return std::unexpected(opened.error());
         }
     }
-    return JobSite {session->castle(), place, speed, session->path(), keys, logins};
+    return JobSite {castle, place, speed, session->path(), keys, logins};
 }
 
 Result<std::shared_ptr<KeyStore>> RunController::Private::openKeys()
@@ -266,7 +280,7 @@ void RunController::Private::show(const PlanResult &now, const Castle &castle)
     plannedCastle = castle;
     live->setWorld(now.world);
     live->setPlan(now.plan, castle);
-    if (castle != session->castle()) {
+    if (castle != q->castle()) {
         live->outdatePlan(); // edited meanwhile
     }
     quietLook.hurry();

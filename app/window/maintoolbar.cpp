@@ -5,6 +5,7 @@
 #include "app/widgets/focus.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/widgets/style/icons.h"
+#include "model/providers/porting.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -15,6 +16,9 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr int kCloudRole = Qt::UserRole + 1;
+constexpr int kFirstCloudRow = 2;
 
 QWidget *makeSpring(QWidget *parent)
 {
@@ -133,18 +137,47 @@ void MainToolBar::addPlaceSelector()
             showPlace();
             m_actions->action(u"castle.connect"_s)->trigger();
         } else {
-            m_workspace->run.setPlace(Place(m_place->currentData().toInt()));
+            m_workspace->run.setPlace(
+                Place(m_place->currentData().toInt()), m_place->currentData(kCloudRole).toString());
         }
     });
 }
 
+void MainToolBar::showClouds(const QStringList &clouds)
+{
+    if (std::exchange(m_clouds, clouds) == clouds) {
+        return;
+    }
+    while (m_place->itemData(kFirstCloudRow, kCloudRole).isValid()) {
+        m_place->removeItem(kFirstCloudRow);
+    }
+    int row = kFirstCloudRow;
+    for (const QString &cloud : clouds) {
+        m_place->insertItem(row, icon(u"lab"_s), tr("Lab as %1").arg(cloud), int(Place::Lab));
+        m_place->setItemData(row++, cloud, kCloudRole);
+        m_place->insertItem(row, icon(u"cloud"_s), cloud, int(Place::Providers));
+        m_place->setItemData(row++, cloud, kCloudRole);
+    }
+}
+
 void MainToolBar::showPlace()
 {
-    const QStringList providers = m_workspace->session.castle().providers.keys();
+    const Castle &castle = m_workspace->session.castle();
+    const QStringList providers = castleAt(castle).providers.keys();
+    QStringList clouds = cloudsOf(castle);
+    clouds.removeIf([&providers](const QString &key) { return providers.contains(key); });
+    showClouds(clouds);
+
     m_place->setItemText(0, tr("Lab (rehearsal)"));
     m_place->setItemText(
         1, providers.isEmpty() ? tr("Providers: none yet") : providers.join(u", "_s));
-    m_place->setCurrentIndex(m_place->findData(int(m_workspace->run.place())));
+    for (int row = 0; row < m_place->count(); ++row) {
+        if (m_place->itemData(row) == int(m_workspace->run.place())
+            && m_place->itemData(row, kCloudRole).toString() == m_workspace->run.cloud()) {
+            m_place->setCurrentIndex(row);
+        }
+    }
+
     m_place->setItemData(1, m_workspace->run.obstacleAt(Place::Providers), Qt::ToolTipRole);
     m_place->setEnabled(!m_workspace->run.isBusy());
 }

@@ -29,11 +29,13 @@ protected:
 private:
     QToolButton *addButton(const QString &id, const QString &iconName, const QString &name);
     void addPlaceSelector();
+    void showClouds(const QStringList &clouds);
     void showPlace();
 
     Workspace *m_workspace;
     const ActionRegistry *m_actions;
     QComboBox *m_place = nullptr;
+    QStringList m_clouds; ///< that have rows of their own in it
 };
 
 } // namespace castello

@@ -338,7 +338,9 @@ bool MainWindow::openLast()
 // Not when the window closes: one that is killed has no time for it.
 void MainWindow::rememberCastle()
 {
-    m_settings.setLastCastle({m_files->origin(), m_workspace.run.place()});
+    // The cloud is not remembered, and the machines at home shall not stand in for it.
+    m_settings.setLastCastle({m_files->origin(),
+        m_workspace.run.cloud().isEmpty() ? m_workspace.run.place() : Place::Lab});
 }
 
 Result<void> MainWindow::openFile(const QString &path)
@@ -474,7 +476,7 @@ void MainWindow::offerToResume()
                 : tr("The last run of this castle at its providers did not finish. Resume shows "
                      "what is left to do for the castle as it is now, asks, and does it."),
             {{u"resumeNow"_s, tr("Re&sume…"), [this, place] {
-                  m_workspace.run.setPlace(*place);
+                  m_workspace.run.setPlace(*place, m_workspace.run.cloud());
                   followMessage(u"run.resume"_s);
               }}}});
     }

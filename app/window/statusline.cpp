@@ -94,8 +94,9 @@ void StatusLine::offer(QAction *command)
 void StatusLine::showWorld()
 {
     const auto &view = m_workspace->live.world();
-    const QString place
-        = m_workspace->run.place() == Place::Lab ? tr("Lab") : tr("Providers", "status bar");
+    const QString place = m_workspace->run.place() == Place::Lab ? tr("Lab")
+        : !m_workspace->run.cloud().isEmpty()                    ? m_workspace->run.cloud()
+                                                                 : tr("Providers", "status bar");
     QString state = tr("not checked yet");
     int total = 0;
     int ready = 0;

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/archive/targz.h"
 
+#include "backends/archive/gzip.h"
 #include "model/secrets/secret.h"
-
-#include <QtEndian>
 
 namespace castello {
 
@@ -37,29 +36,6 @@ QByteArray tarOf(const QByteArray &name, const QByteArray &content)
     put(148, QByteArray::number(sum, 8).rightJustified(6, '0') + QByteArrayLiteral("\0 "));
     const qsizetype padding = (kBlock - content.size() % kBlock) % kBlock;
     return header + content + QByteArray(padding, '\0');
-}
-
-quint32 crc32(const QByteArray &bytes)
-{
-    quint32 crc = 0xffffffff;
-    for (const char byte : bytes) {
-        crc ^= static_cast<uchar>(byte);
-        for (int bit = 0; bit < 8; ++bit) {
-            crc = (crc >> 1) ^ ((crc & 1) ? 0xedb88320 : 0);
-        }
-    }
-    return ~crc;
-}
-
-/// Source: RFC 1952. Qt's compression is a zlib stream behind four bytes of length: its middle is
-/// the deflate data that gzip wants.
-QByteArray gzipOf(const QByteArray &bytes)
-{
-    const QByteArray zlib = qCompress(bytes);
-    QByteArray trailer(8, '\0');
-    qToLittleEndian(crc32(bytes), trailer.data());
-    qToLittleEndian(static_cast<quint32>(bytes.size()), trailer.data() + 4);
-    return QByteArray::fromHex("1f8b08000000000000ff") + zlib.sliced(6, zlib.size() - 10) + trailer;
 }
 
 } // namespace

@@ -50,6 +50,7 @@ target_sources(castello_engine PRIVATE
     machines/machineobserver.cpp
     machines/machinereadiness.cpp
     machines/upgradeobserver.cpp
+    move.cpp
     observer.cpp
     preflight/addresscheck.cpp
     preflight/imagecheck.cpp
@@ -61,6 +62,7 @@ target_sources(castello_engine PRIVATE
     stepdurations.cpp
     steps/etcdsnapshot.cpp
     steps/etcdsteps.cpp
+    steps/extensions.cpp
     steps/fluxrequests.cpp
     steps/fluxsteps.cpp
     steps/kubernetessteps.cpp

@@ -161,6 +161,9 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
         planned.plan.notes += notes;
         co_return planned;
     }
+    if (const auto own = requireOwnVolumes(*site, world.volumes); !own) {
+        co_return std::unexpected(own.error());
+    }
     if (!site->hasAccess() && hasConfiguredMachines(*cluster)) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("machines of this castle exist and its secrets %1 are not here; restore the "

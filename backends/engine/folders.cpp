@@ -2,7 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/folders.h"
 
+#include "model/castle/machine.h"
+#include "model/providers/porting.h"
+
 #include <QCryptographicHash>
+#include <QDir>
 #include <QStandardPaths>
 
 namespace castello {
@@ -54,7 +58,16 @@ QString labFolder()
 QString rehearsalFolder(const Castle &castle)
 {
     return labFolder() + "/castles/"_L1
-        + (castle.id ? castle.id->toString(QUuid::WithoutBraces) : castle.name);
+        + (castle.id             ? castle.id->toString(QUuid::WithoutBraces)
+                : castle.replica ? castle.replica->origin
+                                 : castle.name);
+}
+
+QString journalFolderOf(const Castle &castle, bool isLab)
+{
+    const QString folder = isLab ? rehearsalFolder(castle) + "/journal"_L1
+                                 : castleStateFolder(castleIdOrRehearsalId(castle));
+    return QDir::cleanPath(folder + u'/' + ownFile(castle, {}));
 }
 
 } // namespace castello

@@ -29,4 +29,7 @@ namespace castello {
 /// The lab empties it when it starts anew, since the secrets behind it are gone then.
 [[nodiscard]] QString rehearsalFolder(const Castle &castle);
 
+/// Site::stateFolder: each cluster of a castle has its own.
+[[nodiscard]] QString journalFolderOf(const Castle &castle, bool isLab);
+
 } // namespace castello

@@ -18,7 +18,7 @@ Result<std::shared_ptr<Site>> makeSite(const Castle &castle)
     site->castle = castle;
     site->castleId = castleIdOrRehearsalId(castle);
     site->contract = *contract;
-    site->stateFolder = castleStateFolder(site->castleId);
+    site->stateFolder = journalFolderOf(castle, false);
     site->fluxFolder = fluxFolder();
     if (const auto &infrastructure = castle.gitops.infrastructure) {
         site->infrastructure = WorkTree {{}, {infrastructure->remote, infrastructure->branch, {}}};

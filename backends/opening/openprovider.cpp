@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/opening/openprovider.h"
 
+#include "backends/providers/aws/awsprovider.h"
 #include "backends/providers/proxmox/openproxmox.h"
 
 namespace castello {

@@ -7,6 +7,7 @@
 #include "backends/opening/openprovider.h"
 #include "backends/opening/tokens.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>
@@ -68,7 +69,7 @@ Result<std::shared_ptr<Site>> openFiles(
 Result<SitePointer> openWithoutProviders(
     const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)
 {
-    return openFiles(castle, file, std::move(keys));
+    return openFiles(castleAt(castle), file, std::move(keys));
 }
 
 Async<SitePointer> openRealSite(Castle castle,
@@ -77,6 +78,7 @@ Async<SitePointer> openRealSite(Castle castle,
     ProviderLogins logins,
     std::stop_token stop)
 {
+    castle = castleAt(castle);
     const auto opened = openFiles(castle, file, keys);
     if (!opened) {
         co_return std::unexpected(opened.error());

@@ -337,6 +337,15 @@ struct SecretsSettings
     friend bool operator==(const SecretsSettings &, const SecretsSettings &) = default;
 };
 
+/// Of a castle that castleAt made for a cloud; no document says it.
+struct Replica
+{
+    QString provider; ///< its key
+    QString origin; ///< the castle's name in its file
+
+    friend bool operator==(const Replica &, const Replica &) = default;
+};
+
 struct Castle
 {
     QString name; ///< a DNS label
@@ -354,6 +363,7 @@ struct Castle
     GitOps gitops;
     SecretsSettings secrets;
     Sources sources;
+    std::optional<Replica> replica {};
     friend bool operator==(const Castle &, const Castle &) = default;
 
     [[nodiscard]] const Group *findGroup(QStringView key) const;

@@ -56,7 +56,8 @@ QList<int> cardNumbers(const QStringList &networks)
 
 QUuid castleIdOrRehearsalId(const Castle &castle)
 {
-    return castle.id.value_or(QUuid::createUuidV5(kRehearsalNamespace, castle.name.toUtf8()));
+    const QString &name = castle.replica ? castle.replica->origin : castle.name;
+    return castle.id.value_or(QUuid::createUuidV5(kRehearsalNamespace, name.toUtf8()));
 }
 
 MachineId machineId(const QUuid &castle, const QString &groupId, int ordinal)

@@ -4,6 +4,8 @@
 #include "model/edit/castlechange.h"
 #include "model/edit/freeplaces.h"
 #include "model/edit/gestureparts.h"
+#include "model/providers/porting.h"
+#include "model/providers/providerkind.h"
 
 #include <algorithm>
 
@@ -22,11 +24,29 @@ Result<AddedService> addHostAt(Castle &castle, const QString &target)
     }
     const HostRef host = addHost(castle, keyOf(target));
     for (Group &group : castle.groups) {
-        if (group.hosts.isEmpty() && castle.hosts().size() == 1) {
+        if (group.hosts.isEmpty() && castleAt(castle).hosts().size() == 1) {
             place(castle, group, host);
         }
     }
     return AddedService {GestureText::tr("Add host %1").arg(host.host), hostPath(host)};
+}
+
+Result<AddedService> addCloudAt(Castle &castle, const QString &target)
+{
+    const QString key = u"cloud"_s;
+    if (itemKindAt(target) != ItemKind::Castle) {
+        return failure(ErrorCode::InvalidInput,
+            GestureText::tr("A cloud stands by itself; drop it on the background"));
+    }
+    if (!cloudsOf(castle).isEmpty() || castle.providers.contains(key)) {
+        return failure(ErrorCode::Conflict, GestureText::tr("The castle has a cloud already"));
+    }
+    const QList<const ProviderKind *> kinds = providerKinds();
+    const ProviderKind *kind = *std::ranges::find_if(
+        kinds, [](const ProviderKind *it) { return it->porting != nullptr; });
+    castle.providers.insert(key, kind->porting->usualSettings());
+    return AddedService {
+        GestureText::tr("Add %1").arg(kind->title), hostPath({key, kind->usualHost})};
 }
 
 Result<AddedService> addNetworkAt(Castle &castle, const QString &target)
@@ -67,7 +87,7 @@ Result<Destination> destinationOf(const Castle &castle, const QString &target)
         return failure(ErrorCode::InvalidInput,
             GestureText::tr("Machines go onto a host, a network or the background"));
     }
-    const QList<HostRef> hosts = castle.hosts();
+    const QList<HostRef> hosts = castleAt(castle).hosts();
     if (!destination.host && hosts.size() == 1) {
         destination.host = hosts.first();
     }
@@ -116,6 +136,8 @@ Result<AddedService> add(Castle &castle, PaletteKind kind, const QString &target
         return addMachines(castle, MachineRole::ControlPlane, target);
     case PaletteKind::Workers:
         return addMachines(castle, MachineRole::Worker, target);
+    case PaletteKind::Cloud:
+        return addCloudAt(castle, target);
     case PaletteKind::Network:
         return addNetworkAt(castle, target);
     default:

@@ -6,6 +6,7 @@
 #include "model/castle/addressuse.h"
 #include "model/castle/groupnetworks.h"
 #include "model/edit/freeplaces.h"
+#include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 
 #include <algorithm>
@@ -63,7 +64,7 @@ HostRef addHost(Castle &castle, const QString &provider)
 {
     QString key = provider;
     if (key.isEmpty()) {
-        key = castle.providers.isEmpty() ? u"home"_s : castle.providers.firstKey();
+        key = castleAt(castle).providers.keys().value(0, u"home"_s);
     }
     if (!castle.providers.contains(key)) {
         castle.providers.insert(key, usualKind().usualSettings(castle));

@@ -32,6 +32,7 @@ enum class PaletteKind {
     Monitoring,
     Alerts,
     Backups,
+    Cloud,
 };
 
 /// A change that brings a new item, and where that will be found.

@@ -3,6 +3,7 @@
 target_sources(castello_model PRIVATE
     changesteps.cpp
     clustersteps.cpp
+    departure.cpp
     destroyplan.cpp
     diagnosis.cpp
     drift.cpp

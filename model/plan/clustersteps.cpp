@@ -74,7 +74,9 @@ void addBootstrap(PlanDraft &draft)
     }
     QList<StepId> after {stepId(StepKind::AwaitTalos, leader->name)};
     for (const Machine *other : controlPlanes(draft)) {
-        if (mayHoldEtcdData(draft, *other)) {
+        // One that reboots for its extensions must not be a member by then.
+        if (mayHoldEtcdData(draft, *other)
+            || kindAt(draft.castle, other->host).platform.startsFromOfficialImage) {
             after.append(stepId(StepKind::AwaitTalos, other->name));
         }
     }

@@ -66,7 +66,10 @@ void addMachineSteps(PlanDraft &draft, const Machine &machine)
     const ProviderPlanner &planner = draft.plannerOf(host);
     StepChain chain(draft, machine);
     if (isUp(draft, machine.id)) {
-        if (draft.world.machines.value(machine.id).isInstalling) {
+        if (!draft.world.machines.value(machine.id).missingExtensions.isEmpty()) {
+            // It installs them, and reboots: one at a time, as the cluster may be at work.
+            chain.then(StepKind::AwaitTalos, {}, {u"extensions"_s});
+        } else if (draft.world.machines.value(machine.id).isInstalling) {
             if (isChangedInTurn(draft, machine)) {
                 return; // the ISO stays until the next deploy
             }
@@ -141,6 +144,10 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
     const ObservedMachine seen = draft.world.machines.value(machine.id);
     if (seen.isReady && draft.has(stepId(StepKind::EjectIso, machine.name))) {
         change.attributes.append({u"iso"_s, vm->iso, {}});
+    }
+    if (!seen.missingExtensions.isEmpty()) {
+        change.attributes.append({u"extensions"_s, {}, seen.missingExtensions.join(", "_L1)});
+        change.reason = QCoreApplication::translate("castello::Planner", "is restarted");
     }
     if (seen.isCordonedByUs) {
         change.attributes.append({u"cordoned"_s, u"true"_s, u"false"_s});

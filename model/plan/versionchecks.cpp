@@ -82,7 +82,8 @@ Result<void> requireReachableVersions(const PlanDraft &draft)
                         .arg(machine.name, living, wanted));
             }
         }
-        if (!seen.missingExtensions.isEmpty()) {
+        if (!seen.missingExtensions.isEmpty()
+            && !kindAt(draft.castle, machine.host).platform.startsFromOfficialImage) {
             return failure(ErrorCode::Conflict,
                 Text::tr("the castle needs the system extension %1 now, which the Talos on %2 "
                          "lacks; “%3” brings it, machine by machine, then deploy again")

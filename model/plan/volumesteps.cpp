@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/generate/flux/fluxparts.h"
 #include "model/plan/drift.h"
+#include "model/providers/porting.h"
 
 namespace castello {
 
@@ -72,7 +73,7 @@ void addNotesWithoutBackups(PlanDraft &draft)
     if (!seen.awaited().isEmpty()) {
         draft.plan.notes.append(
             Text::tr("%1 lists backups, which are not restored without components.backups")
-                .arg(kVolumeListFile));
+                .arg(ownFile(draft.castle, kVolumeListFile)));
     }
 }
 
@@ -114,7 +115,7 @@ void addRestores(PlanDraft &draft)
     }
     if (draft.ownership.ours.isEmpty() && seen.list.volumes.isEmpty()) {
         draft.plan.notes.append(Text::tr("no volume is listed in %1, so every claim begins empty")
-                .arg(kVolumeListFile));
+                .arg(ownFile(draft.castle, kVolumeListFile)));
     }
     const StepId kubernetes = stepId(StepKind::AwaitKubernetes, castle);
     const StepId connected = stepId(StepKind::ConnectFlux, castle);

@@ -8,6 +8,7 @@
 #include "model/generate/generators.h"
 #include "model/generate/tofu/tofuproject.h"
 #include "model/preview/placeholders.h"
+#include "model/providers/porting.h"
 
 #include <algorithm>
 
@@ -97,11 +98,12 @@ const GeneratedFile *Preview::find(QStringView path) const
     return it == files.cend() ? nullptr : &*it;
 }
 
-Preview previewOf(const Castle &castle, const QByteArray &castleText, const QString &fileName)
+Preview previewOf(const Castle &drawn, const QByteArray &castleText, const QString &fileName)
 {
+    const Castle castle = castleAt(drawn);
     Preview preview;
     preview.castleFile
-        = kInfrastructureFolder + (fileName.isEmpty() ? castle.name + ".castle.yaml"_L1 : fileName);
+        = kInfrastructureFolder + (fileName.isEmpty() ? drawn.name + ".castle.yaml"_L1 : fileName);
     preview.files.append({preview.castleFile, castleText, Sensitivity::Public});
     GeneratorInput input {castle, placeholderSecrets(), placeholderAdmin()};
     for (const QString &server : castle.sources.credentials.keys()) {

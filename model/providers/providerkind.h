@@ -10,9 +10,11 @@
 namespace castello {
 
 class Findings;
+struct Machine;
 class ProviderPlanner;
 struct FailureSignature;
 struct RuleEntry;
+struct Porting;
 struct TofuInput;
 struct TofuProject;
 namespace grammar {
@@ -70,6 +72,12 @@ struct ProviderKind
         = [](const Group &, int) { return QString(); };
     /// Its files and variables in an OpenTofu project; null = there is no such project.
     void (*addToTofu)(const TofuInput &, TofuProject &) = nullptr;
+    /// Of a cloud, to which any castle can be taken: porting.h. Null = groups name its hosts.
+    const Porting *porting = nullptr;
+    /// What people call a host there; null = as the castle does.
+    QString (*hostTitle)(const ProviderSettings &, const QString &host) = nullptr;
+    /// What they call a machine's size: `t3.medium`. Null = cores and memory say it.
+    QString (*sizeName)(const Castle &, const Machine &) = nullptr;
 };
 
 /// Empty settings of every kind that a document can name, in the order of ProviderSettings.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/providers/aws/awssettings.h"
 #include "model/providers/proxmox/proxmoxsettings.h"
 
 #include <variant>
@@ -23,13 +24,14 @@ struct ExternalProvider
 
 /// What stands at `providers.NAME`. Each has `kind()` and `hosts`, and `url` where the castle names
 /// its server. The first is what a castle gets that has none.
-using ProviderSettings = std::variant<ProxmoxSettings, ExternalProvider>;
+using ProviderSettings = std::variant<ProxmoxSettings, AwsSettings, ExternalProvider>;
 
 /// What a group says for one kind of provider only. Side by side: a castle may be deployed at
 /// several.
 struct ProviderOptions
 {
     ProxmoxOptions proxmox {};
+    AwsOptions aws {};
     friend bool operator==(const ProviderOptions &, const ProviderOptions &) = default;
 };
 

@@ -4,6 +4,8 @@
 
 #include <QStringList>
 
+#include <array>
+
 namespace castello {
 
 /// How Talos finds itself at a kind of provider. Source: Talos v1.13
@@ -21,6 +23,10 @@ struct TalosPlatform
     /// A machine's SMBIOS UUID is not its MachineId: see ObservedVm::createdAs and kMachineLabel.
     /// Only with readsUserData.
     bool assignsUuids = false;
+    /// Machines start from an image without the castle's extensions, and install them then.
+    bool startsFromOfficialImage = false;
+    /// The provider's own load balancer leads to the API, and to the ingress at kIngressPorts.
+    bool hasBalancer = false;
 
     /// The disk that Talos installs itself on, whose name is a matter of chance; empty = it never
     /// does.
@@ -37,5 +43,15 @@ struct TalosPlatform
 /// Of a Kubernetes node whose UUID was assigned: its MachineId, which it tells even when the
 /// machine is dead.
 inline constexpr QLatin1StringView kMachineLabel {"castello/machine"};
+
+/// Where a provider's load balancer finds the ingress: NodePorts.
+struct IngressPort
+{
+    int outer;
+    int inner;
+    const char *entryPoint; ///< Traefik's
+};
+inline constexpr std::array<IngressPort, 2> kIngressPorts {
+    {{80, 30080, "web"}, {443, 30443, "websecure"}}};
 
 } // namespace castello

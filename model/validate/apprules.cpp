@@ -3,6 +3,7 @@
 #include "model/base/text.h"
 #include "model/edit/gestures.h"
 #include "model/generate/flux/fluxcomponents.h"
+#include "model/providers/porting.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
@@ -150,7 +151,7 @@ bool isTakenNamespace(const Castle &castle, const QString &name)
 
 void checkIngress(const Castle &castle, Findings &findings)
 {
-    if (castle.components.traefik && !castle.components.metallb) {
+    if (castle.components.traefik && !castle.components.metallb && !hasProviderBalancer(castle)) {
         findings.error("ingress-without-pool",
             {u"components"_s, u"traefik"_s},
             Text::tr("Nothing gives the ingress an address, and it waits for one for ever"),

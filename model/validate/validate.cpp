@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/validate/validate.h"
 
+#include "model/base/text.h"
+#include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 #include "model/validate/rules.h"
 #include "model/yaml/yamlpath.h"
@@ -16,6 +18,27 @@ void checkProviders(const Castle &castle, Findings &findings)
 {
     for (const ProviderKind *kind : kindsOf(castle)) {
         kind->validate(castle, findings);
+    }
+}
+
+/// Machines in a cloud do not reach those elsewhere by their private addresses.
+void checkOneSky(const Castle &castle, const Castle &there, Findings &findings)
+{
+    for (const Group &group : there.replica ? castle.groups : QList<Group>()) {
+        QList<HostRef> hosts = group.hosts;
+        for (const MachineOverride &own : group.overrides) {
+            hosts += own.host ? QList {*own.host} : QList<HostRef>();
+        }
+        if (std::ranges::any_of(hosts, [&there](const HostRef &host) {
+                return host.provider != there.replica->provider;
+            })) {
+            findings.error("provider-mixed",
+                {u"groups"_s, group.key, u"hosts"_s},
+                Text::tr("A cluster lives wholly at “%1” or not at all")
+                    .arg(there.replica->provider),
+                Text::tr("Leave the groups at home; “--provider %1” deploys a replica there.")
+                    .arg(there.replica->provider));
+        }
     }
 }
 
@@ -96,9 +119,11 @@ void Findings::warning(const char *rule,
 QList<Diagnostic> validate(const Castle &castle)
 {
     Findings findings;
+    const Castle there = castleAt(castle); // what else a cloud asks, its portability report says
     for (const Rule rule : kRules) {
-        rule(castle, findings);
+        rule(there, findings);
     }
+    checkOneSky(castle, there, findings);
     return findings.take();
 }
 

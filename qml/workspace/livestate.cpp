@@ -51,6 +51,13 @@ bool isSameWorld(const WorldView &before, const WorldView &now)
     return withoutRestless(before) == withoutRestless(now);
 }
 
+void LiveState::setCloud(const QString &cloud)
+{
+    if (std::exchange(m_cloud, cloud) != cloud) {
+        Q_EMIT worldChanged();
+    }
+}
+
 void LiveState::setWorld(std::optional<WorldView> world)
 {
     if (world != m_world) {

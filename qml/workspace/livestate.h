@@ -85,6 +85,10 @@ public:
     [[nodiscard]] const QHash<StepId, StepProgress> &progress() const { return m_progress; }
     [[nodiscard]] bool isRunning() const { return m_isRunning; }
 
+    /// The provider whose replica all this is about; empty = the castle as its groups say.
+    [[nodiscard]] QString cloud() const { return m_cloud; }
+    void setCloud(const QString &cloud);
+
     /// The world was looked at; nothing = forget what was seen (another provider, another castle).
     void setWorld(std::optional<WorldView> world);
     /// A new plan, and the castle that it is for; nothing = there is none.
@@ -130,6 +134,7 @@ private:
     /// Of the item that a step is about.
     [[nodiscard]] ItemState stateAround(const StepId &step) const;
 
+    QString m_cloud;
     std::optional<WorldView> m_world;
     std::optional<Plan> m_plan;
     QHash<QUuid, Action> m_plannedActions; ///< of the plan's machines

@@ -13,7 +13,8 @@ castello_add_test(age/tst_keytypes LINK castello_secrets)
 set_tests_properties(tst_realage tst_keytypes PROPERTIES LABELS conformance)
 
 castello_add_test(moto/tst_moto LINK castello_secrets castello_test_awslife)
-set_tests_properties(tst_moto PROPERTIES LABELS conformance)
+castello_add_test(moto/tst_motolife LINK castello_test_castlestage)
+set_tests_properties(tst_moto tst_motolife PROPERTIES LABELS conformance TIMEOUT 3600)
 
 castello_add_test(sops/tst_realsops LINK castello_secrets rapidcheck)
 set_tests_properties(tst_realsops PROPERTIES LABELS conformance)

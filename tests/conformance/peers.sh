@@ -28,6 +28,13 @@ fetch_opentofu() {
     done
 }
 
+install_moto() {
+    [ -x "$cache_dir/moto/bin/moto_server" ] ||
+        { python3 -m venv "$cache_dir/moto" && "$cache_dir/moto/bin/pip" install -q 'moto[server]==5.2.7'; } >&2 ||
+        say "moto could not be installed; the tests against it are skipped"
+    ln -sf "$cache_dir/moto/bin/moto_server" "$cache_dir/bin/moto_server"
+}
+
 bench_tofu() {
     build_here dev castello # the time is the lab's, not the processor's
     PATH=$cache_dir/bin:$cache_dir/tofu/bin:$PATH CASTELLO_SOURCE_DIR=$source_dir CASTELLO_BINARY_DIR=$source_dir/build/dev \
@@ -64,6 +71,11 @@ conformance_here() {
     build_here dev
     cd "$source_dir" || exit
     export PATH=$cache_dir/bin:$cache_dir/peers/bin:$cache_dir/tofu/bin:$PATH CASTELLO_CONFORMANCE=1
+        [ "${1:-}" = tofu ] || install_moto
+    if [ "${1:-}" = aws ]; then
+        CASTELLO_INTERLEAVINGS=10000 ctest --preset dev --parallel "$jobs" -R '^tst_(moto|motolife|awsrival)$' "${@:2}"
+        return
+    fi
     if [ "${1:-}" = tofu ]; then
         ctest --preset dev --parallel "$jobs" -R '^tst_(realtofu|tofulife)$' "${@:2}"
         return

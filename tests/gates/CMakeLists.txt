@@ -2,5 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_test(tst_documentedcommands LINK Qt6::Core)
 castello_add_test(tst_layering LINK Qt6::Core)
+castello_add_test(tst_placeholders LINK Qt6::Core)
 castello_add_test(tst_providerwords LINK Qt6::Core)
 castello_add_test(tst_wording LINK Qt6::Core)

@@ -46,7 +46,8 @@ const QList<Layer> &layers()
         {u"backends/kubernetes/"_s, common},
         {u"backends/providers/"_s,
             common
-                + QStringList {u"backends/imagefactory/"_s,
+                + QStringList {u"backends/archive/gzip.h"_s,
+                    u"backends/imagefactory/"_s,
                     u"backends/secrets/keystores/keystore.h"_s}},
         {u"backends/talos/"_s, common},
         {u"backends/git/"_s, common},

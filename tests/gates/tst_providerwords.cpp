@@ -27,6 +27,7 @@ constexpr auto kExceptions = std::to_array<Exception>({
     {"app/window/commands/canvascommands.cpp", 1, "settings hold shortcuts by this id"},
     {"backends/providers/credentials.cpp", 1, "`secret allow` without a port means 8006"},
     {"app/cli/commandhelp.cpp", 6, "the one table of commands has Proxmox's and the lab's"},
+    {"model/generate/tofu/tofuvariables.cpp", 1, "a map whose keys are a person's"},
     {"model/validate/clearsecrets.cpp", 1, "a token is a secret in any castle"},
 });
 

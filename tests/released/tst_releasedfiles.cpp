@@ -143,7 +143,7 @@ void TestReleasedFiles::machinesKeepTheirIdentity()
 void TestReleasedFiles::aSavedPlanIsRead()
 {
     cli::Arguments arguments;
-    arguments.provider = u"lab"_s;
+    arguments.isRehearsal = true;
     const auto plan
         = cli::readSavedPlan(released(u"castle/plan.saved.json"_s), castle(), arguments);
     QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));

@@ -74,6 +74,13 @@ public:
         }
         return *this;
     }
+    /// A provider `cloud`, which no group names.
+    CastleBuilder &withCloud()
+    {
+        m_castle.providers.insert(
+            QStringLiteral("cloud"), AwsSettings {.region = QStringLiteral("eu-central-1")});
+        return *this;
+    }
     /// MetalLB, Traefik and cert-manager.
     CastleBuilder &allComponents()
     {

@@ -4,6 +4,7 @@
 #include "app/cli/opencastle.h"
 #include "app/cli/runsite.h"
 #include "app/cli/savedplan.h"
+#include "app/cli/showport.h"
 #include "backends/engine/castleage.h"
 #include "backends/engine/observer.h"
 #include "model/base/text.h"
@@ -60,7 +61,8 @@ Async<int> deploy(Arguments arguments, const Console *console, std::stop_token s
         }
         consent = {false, *std::move(plan)};
     }
-    CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
+    CASTELLO_CO_TRY(site, openSite(arguments, *opened, stop));
+    introduceCloud(*console, opened->castle, *site);
     CASTELLO_CO_TRY(code, runSite(site, Plan::Purpose::Deploy, consent, console, stop));
     co_return code;
 }

@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/writefiles.h"
+#include "model/providers/porting.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -18,8 +19,9 @@ Async<int> generate(Arguments arguments, const Console *console, std::stop_token
         co_return std::unexpected(opened.error());
     }
     CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
-    const QString wanted
-        = arguments.output.isEmpty() ? site->filesFolder + u"/generated"_s : arguments.output;
+    const QString wanted = arguments.output.isEmpty()
+        ? QDir(site->filesFolder).filePath(ownFile(site->castle, u"generated"_s))
+        : arguments.output;
     const QString folder = QDir(wanted).absolutePath();
     CASTELLO_CO_TRY(findings, writeFiles(site, folder, console, stop));
     console->printJson({{u"folder"_s, folder},

@@ -44,6 +44,8 @@ QJsonObject toJson(const LabStatus &status)
         {u"fingerprint"_s, status.fingerprint},
         {u"vms"_s, vms},
         {u"poolMembers"_s, members},
+        {u"aws"_s, QJsonArray::fromStringList(status.aws)},
+
         {u"volumes"_s, QJsonArray::fromStringList(status.volumes)},
         {u"castles"_s, QJsonArray::fromStringList(status.castles)},
         {u"bootstraps"_s, status.bootstrapCount},
@@ -146,6 +148,15 @@ Async<int> labExec(Arguments arguments, const Console *, std::stop_token stop)
     }
     process.waitForFinished(-1); // it hears Ctrl+C itself, and ends in order
     co_return process.exitStatus() == QProcess::NormalExit ? process.exitCode() : 1;
+}
+
+Async<int> labAws(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
+    CASTELLO_CO_CHECK(
+        lab.setAwsHabit(arguments.positional.first(), arguments.positional.last(), stop));
+    console->print(Text::tr("So it is until “castello lab reset”."));
+    co_return 0;
 }
 
 Async<int> labAddVm(Arguments arguments, const Console *console, std::stop_token stop)

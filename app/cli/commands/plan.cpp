@@ -4,7 +4,9 @@
 #include "app/cli/opencastle.h"
 #include "app/cli/savedplan.h"
 #include "app/cli/showplan.h"
+#include "app/cli/showport.h"
 #include "backends/engine/engine.h"
+#include "backends/engine/site.h"
 #include "model/plan/planjson.h"
 
 namespace castello::cli {
@@ -22,6 +24,9 @@ Async<int> plan(Arguments arguments, const Console *console, std::stop_token sto
     }
     const CastleDocument document = opened->document;
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
+    if (!arguments.isDestroy) {
+        introduceCloud(*console, *document.castle(), *site);
+    }
     CASTELLO_CO_TRY(planned, makePlan(site, purpose, stop));
     showPlan(*console, planned.plan);
     if (!arguments.output.isEmpty()) {

@@ -183,7 +183,7 @@ void PlanPanel::carryOut()
 void PlanPanel::revealMachine(const QModelIndex &index)
 {
     const auto &machine = m_model->rowAt(index).machine;
-    const QList<Machine> machines = machinesOf(m_workspace->session.castle());
+    const QList<Machine> machines = machinesOf(m_workspace->run.castle());
     const auto it = std::ranges::find_if(
         machines, [&machine](const Machine &candidate) { return candidate.id == machine; });
     if (machine && it != machines.cend()) {

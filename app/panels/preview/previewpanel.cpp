@@ -192,7 +192,7 @@ void PreviewPanel::followSelection()
         return;
     }
     const QScopedValueRollback guard(m_isFollowing, true);
-    m_mustFollowAgain = m_source->input().castle != m_workspace->session.castle();
+    m_mustFollowAgain = m_source->input().castle != m_workspace->run.castle();
     chooseFile(fileOfItem(
         m_source->input().castle, m_source->state().preview, m_workspace->selection.current()));
 }

@@ -48,7 +48,10 @@ void PreviewSource::ask()
 PreviewInput PreviewSource::inputNow() const
 {
     const DocumentSession &session = m_workspace->session;
-    return {session.castle(), session.text(), session.path(), m_workspace->run.journalFolder()};
+    return {m_workspace->run.castle(),
+        session.text(),
+        session.path(),
+        m_workspace->run.journalFolder()};
 }
 
 void PreviewSource::make()

@@ -143,9 +143,12 @@ void AccessCommands::openShell()
         u"shell"_s,
         QFileInfo(m_workspace->session.path()).absoluteFilePath(),
         m_workspace->monitor.subject().value_or(HealthItem()).id()};
-    if (run.place() == Place::Lab) {
-        command << u"--provider"_s << u"lab"_s;
-    } else if (!run.keyStoreName().isEmpty()) {
+    QStringList place {run.place() == Place::Lab ? u"lab"_s : QString(), run.cloud()};
+    place.removeAll(QString());
+    if (!place.isEmpty()) {
+        command << u"--provider"_s << place.join(u'/');
+    }
+    if (run.place() != Place::Lab && !run.keyStoreName().isEmpty()) {
         command << u"--keys"_s << run.keyStoreName();
     }
     if (!runInOwnTerminal(command)) {

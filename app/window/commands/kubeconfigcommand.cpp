@@ -45,7 +45,7 @@ void KubeconfigCommand::askWhere(const QByteArray &kubeconfig)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDirectory(QDir::home()); // not beside the castle, which lies in Git
-    dialog->selectFile(m_workspace->session.castle().name + u".kubeconfig"_s);
+    dialog->selectFile(m_workspace->run.castle().name + u".kubeconfig"_s);
     connect(dialog, &QFileDialog::fileSelected, this, [this, kubeconfig](const QString &path) {
         save(kubeconfig, path);
     });

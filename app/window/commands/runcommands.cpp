@@ -3,6 +3,7 @@
 #include "app/window/commands/runcommands.h"
 
 #include "app/run/consentdialog.h"
+#include "app/run/portdialog.h"
 #include "app/widgets/confirmation.h"
 #include "model/validate/obstacles.h"
 
@@ -27,7 +28,7 @@ RunCommands::RunCommands(Workspace *workspace, ActionRegistry *actions, QWidget 
     connect(&workspace->run, &RunController::placeChanged, this, follow);
     connect(&workspace->live, &LiveState::planChanged, this, follow);
     connect(&workspace->run, &RunController::unfinishedRunChanged, this, follow);
-    connect(&workspace->run, &RunController::consentWanted, this, &RunCommands::askForConsent);
+    connect(&workspace->run, &RunController::consentWanted, this, &RunCommands::introduce);
     connect(
         &workspace->run, &RunController::passphraseWanted, this, &RunCommands::askForPassphrase);
     connect(&workspace->run, &RunController::codeWanted, this, &RunCommands::askForCode);
@@ -61,7 +62,13 @@ void RunCommands::addCommands()
         tr("Shows all errors and warnings in the castle"),
         Qt::Key_F7,
         [this] { Q_EMIT problemsWanted(); });
+    add(u"castle.port"_s,
+        tr("Porta&bility report…"),
+        tr("Shows what becomes of the castle in its cloud, and what it costs there"),
+        {},
+        [this] { showPortReport(); });
     add(u"run.plan"_s,
+
         tr("&Plan"),
         tr("Shows what a deploy would do, without doing it"),
         Qt::Key_F8,
@@ -141,8 +148,35 @@ void RunCommands::followState()
             : run.place() != Place::Lab ? tr("Choose the lab as provider first")
             : !run.isLabThere()         ? tr("No lab runs; a rehearsal starts it")
                                         : QString());
+    setObstacle(m_actions->action(u"castle.port"_s),
+        cloudsOf(m_workspace->session.castle()).isEmpty()
+            ? tr("The castle has no cloud: add one from the palette")
+            : QString());
     setObstacle(m_actions->action(u"run.refresh"_s),
         run.isBusy() ? tr("Wait for the current run to end, or stop it") : QString());
+}
+
+void RunCommands::showPortReport()
+{
+    const Castle &castle = m_workspace->session.castle();
+    const QString chosen = m_workspace->run.cloud();
+    (new PortDialog(castle, chosen.isEmpty() ? cloudsOf(castle).first() : chosen, m_window))
+        ->open();
+}
+
+void RunCommands::introduce(const Plan &plan)
+{
+    const std::optional<WorldView> &world = m_workspace->live.world();
+    const QString cloud = m_workspace->run.cloud();
+    if (cloud.isEmpty() || plan.purpose != Plan::Purpose::Deploy
+        || (world && !world->ownership.ours.isEmpty())) {
+        askForConsent(plan);
+        return;
+    }
+    auto *report = new PortDialog(m_workspace->session.castle(), cloud, m_window);
+    report->askToContinue();
+    connect(report, &QDialog::accepted, this, [this, plan] { askForConsent(plan); });
+    report->open();
 }
 
 void RunCommands::askForConsent(const Plan &plan)
@@ -150,12 +184,12 @@ void RunCommands::askForConsent(const Plan &plan)
     Q_EMIT panelWanted(u"plan"_s);
     const RunController &run = m_workspace->run;
     auto *dialog = new ConsentDialog(
-        plan, m_workspace->session.castle(), run.place(), run.clockFactor(), m_window);
+        plan, m_workspace->run.castle(), run.place(), run.clockFactor(), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog, plan] {
         LiveState &live = m_workspace->live;
         if (dialog->plan().isWithoutData && live.isPlanCurrent() && live.plan() == plan) {
-            live.setPlan(dialog->plan(), m_workspace->session.castle());
+            live.setPlan(dialog->plan(), m_workspace->run.castle());
         }
         m_workspace->run.carryOut();
     });

@@ -35,6 +35,9 @@ private:
     void addCommands();
     void followState();
     [[nodiscard]] QString obstacleTo(Plan::Purpose purpose) const;
+    void showPortReport();
+    /// Before the first deploy to a cloud, its report; then the consent.
+    void introduce(const Plan &plan);
     void askForConsent(const Plan &plan);
     void askToResetLab();
     void askToReplaceRehearsal();

@@ -100,7 +100,7 @@ void SnapshotCommand::begin()
         return;
     }
     const DocumentSession &session = m_workspace->session;
-    const Order order {session.castle(), session.path(), run.place(), *keys};
+    const Order order {run.castle(), session.path(), run.place(), *keys};
     m_stop = std::stop_source();
     m_isOn = true;
     followState();

@@ -4,6 +4,7 @@
 
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -74,7 +75,7 @@ std::optional<EtcdBackup> readDescription(const QString &path)
 
 QString etcdBackupFolder(const Site &site)
 {
-    return QDir(site.filesFolder).filePath(u"backups/etcd"_s);
+    return QDir(site.filesFolder).filePath(ownFile(site.castle, u"backups/etcd"_s));
 }
 
 Result<void> prepareEtcdBackupFolder(const Site &site)

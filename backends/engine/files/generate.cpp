@@ -15,6 +15,7 @@
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/generatetalos.h"
 #include "model/generate/talos/talosconfig.h"
+#include "model/providers/porting.h"
 
 #include <QDir>
 #include <QSslCertificate>
@@ -83,8 +84,10 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
         made.append({generator.folder, *files});
     }
     for (const auto &[repository, files] : std::as_const(made)) {
-        const auto findings = updateGeneratedFolder(
-            QDir(folder).filePath(repository), site->castleId, files, encryption);
+        const auto findings = updateGeneratedFolder(QDir(folder).filePath(repository),
+            generatorIdOf(site->castle, site->castleId),
+            files,
+            encryption);
         if (!findings) {
             co_return std::unexpected(findings.error());
         }

@@ -7,6 +7,7 @@
 #include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 #include "model/volumes/volumelist.h"
 
 #include <QDir>
@@ -19,7 +20,8 @@ using namespace Qt::StringLiterals;
 QStringList filesToKeep(const Site &site)
 {
     QStringList files = fluxKeyFiles(site.castle);
-    for (const QLatin1StringView file : {kCertificatesFile, kVolumeListFile}) {
+    for (const QString &file :
+        {QString(kCertificatesFile), ownFile(site.castle, kVolumeListFile)}) {
         if (QFileInfo::exists(QDir(site.filesFolder).filePath(file))) {
             files.append(file);
         }

@@ -6,6 +6,7 @@
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/site.h"
 #include "backends/secrets/sops/sopsfile.h"
+#include "model/providers/porting.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -18,7 +19,8 @@ namespace {
 
 QStringList encryptedFiles(const Site &site)
 {
-    QStringList paths {QDir(site.filesFolder).absoluteFilePath(encryptedPath(kKubeconfigFile))};
+    QStringList paths {QDir(site.filesFolder)
+            .absoluteFilePath(encryptedPath(ownFile(site.castle, kKubeconfigFile)))};
     for (const QString &file : filesToKeep(site)) {
         if (file != site.castleFile) {
             paths.append(QDir(site.filesFolder).absoluteFilePath(file));

@@ -8,6 +8,7 @@
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -152,8 +153,9 @@ Result<CertificateAndKey> issueTalosClient(
 
 Async<QString> keepKubeconfig(SitePointer site, Secret kubeconfig, std::stop_token stop)
 {
-    const GeneratedFile file {
-        kKubeconfigFile, kubeconfig.reveal().toByteArray(), Sensitivity::Secret};
+    const GeneratedFile file {ownFile(site->castle, kKubeconfigFile),
+        kubeconfig.reveal().toByteArray(),
+        Sensitivity::Secret};
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
     if (const auto written = writeGeneratedFiles(site->filesFolder, {file}, encryption); !written) {
         co_return std::unexpected(written.error());

@@ -139,7 +139,7 @@ QString describeTofuEdits(const Cluster &cluster, const QString &folder)
 {
     const QString path = QDir(folder).filePath(kTofuVariablesFile);
     const auto present = readIfThere(path);
-    if (!present || !QDir(folder).exists(writtenListOf(cluster.castleId))
+    if (cluster.castle.replica || !present || !QDir(folder).exists(writtenListOf(cluster.castleId))
         || isAsWritten(folder, cluster.castleId, kTofuVariablesFile)) {
         return {};
     }

@@ -8,6 +8,7 @@
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/renovate.h"
+#include "model/providers/porting.h"
 #include "model/yaml/yamlpath.h"
 
 #include <QDir>
@@ -63,7 +64,8 @@ Async<QByteArray> releaseManifest(SitePointer site, WorkloadsFiles files, std::s
 
 Async<WorkloadsFiles> readWorkloads(SitePointer site)
 {
-    CASTELLO_CO_TRY(generated, readGeneratedFiles(*site->workloads, site->castleId));
+    CASTELLO_CO_TRY(generated,
+        readGeneratedFiles(*site->workloads, generatorIdOf(site->castle, site->castleId)));
     co_return readBranchFiles(*site->workloads).transform([&generated](const auto &branch) {
         return WorkloadsFiles {generated, branch};
     });
@@ -153,7 +155,7 @@ Async<WorkloadsUpdate> prepareWorkloads(
     overruled.removeIf([&site](const VersionChange &change) { // raised once more since the plan
         return std::ranges::contains(site->takenVersions, change.key, &VersionChange::key);
     });
-    const GeneratedTree tree {site->castleId,
+    const GeneratedTree tree {generatorIdOf(site->castle, site->castleId),
         site->castle.name,
         *made,
         generatedWithVersionsOfGit(site->castle, files, overruled)};

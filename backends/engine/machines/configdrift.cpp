@@ -99,7 +99,8 @@ Async<Comparison> compareConfig(
     CASTELLO_CO_TRY(compared, askMachine(talos, Secret(config->content), asNoted, stop));
     compared.configured = configured;
     compared.hasPinnedImages = hasPinnedImages;
-    if (compared.config != Config::Current) {
+    if (compared.config != Config::Current
+        || cluster->platformOf(machine.host).startsFromOfficialImage) {
         const Schematic needed
             = schematicOf(cluster->castle, {}); // machines work without their platform's
         CASTELLO_CO_TRY(missing, findMissingExtensions(talos, needed, stop));

@@ -104,8 +104,7 @@ Async<BugReport> collectBugReport(Castle castle, Result<SitePointer> site, std::
     };
     report.insert("castle.yaml", redaction.castleFile());
     report.insert("journal.jsonl",
-        lastJournal(site ? (*site)->stateFolder : castleStateFolder(castleIdOrRehearsalId(castle)),
-            redaction));
+        lastJournal(site ? (*site)->stateFolder : journalFolderOf(castle, false), redaction));
     QJsonObject releases;
     if (site) {
         const auto words = co_await lastWords(*site, stop);

@@ -47,6 +47,12 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
     StepNotes *context,
     std::stop_token stop);
 
+// extensions.cpp
+/// Where TalosPlatform::startsFromOfficialImage: installs the castle's image of the release that
+/// runs, and reboots.
+[[nodiscard]] Async<void> installExtensions(
+    ClusterPointer cluster, Step step, QString talos, StepNotes *context, std::stop_token stop);
+
 // etcdsteps.cpp
 [[nodiscard]] Async<QString> bootstrap(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);

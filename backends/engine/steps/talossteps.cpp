@@ -220,6 +220,7 @@ Async<QString> awaitTalos(
             const auto isOnDisk = co_await isInstalled(cluster, *step.machine, stop);
             if (isOnDisk.value_or(false)) {
                 CASTELLO_CO_CHECK(learnSystemUuid(cluster, *step.machine, stop));
+                CASTELLO_CO_CHECK(installExtensions(cluster, step, version->tag, context, stop));
                 co_return Text::tr("runs Talos %1").arg(version->tag);
             }
             wasInstalling = true;

@@ -7,6 +7,7 @@
 #include "backends/engine/volumes/restore.h"
 #include "backends/engine/volumes/volumeobserver.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QLocale>
 
@@ -68,7 +69,7 @@ Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, s
     }
     if (made) {
         co_return Text::tr("%n volume(s) backed up, and listed in %1", nullptr, made->volumes)
-            .arg(kVolumeListFile);
+            .arg(ownFile(cluster->castle, kVolumeListFile));
     }
     const Deadline afterStop(900ms, {});
     access.stop = stop.stop_requested() ? afterStop.token() : stop;
@@ -120,6 +121,10 @@ Async<QString> restoreVolume(
 {
     CASTELLO_CO_TRY(access, accessFor(cluster, context, stop));
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
+    // A destroy or a move was given up, and the plan could not see the cordons of stopped machines.
+    if (seen.list.finalAt.isValid() && seen.list.cluster == seen.cluster) {
+        CASTELLO_CO_CHECK(uncordonAll(access));
+    }
     const QList<KeptVolume> awaited = seen.awaited();
     const auto kept = std::ranges::find(awaited, step.subject, &KeptVolume::claim);
     const LivingVolume *holder = seen.holderOf(step.subject);

@@ -8,6 +8,7 @@
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
 #include "model/health/upkeep.h"
+#include "model/providers/porting.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 
@@ -94,7 +95,8 @@ Result<void> writeForOwner(const QString &path, const QByteArray &content)
 
 QString keptKubeconfigPath(const Site &site)
 {
-    return QDir(site.filesFolder).absoluteFilePath(encryptedPath(kKubeconfigFile));
+    return QDir(site.filesFolder)
+        .absoluteFilePath(encryptedPath(ownFile(site.castle, kKubeconfigFile)));
 }
 
 Async<QByteArray> readExport(SitePointer site, QString path, std::stop_token stop)

@@ -9,6 +9,7 @@
 #include "backends/engine/volumes/volumeobserver.h"
 #include "model/base/text.h"
 #include "model/health/upkeep.h"
+#include "model/providers/porting.h"
 
 #include <QDir>
 #include <QLocale>
@@ -62,8 +63,9 @@ Async<QList<Chore>> keepUp(ClusterPointer cluster, std::stop_token stop)
     }
     if (site->castle.components.backups && !isListClosed(*site)) {
         const auto refreshed = co_await refreshVolumeList(cluster, stop);
-        note(kVolumeListFile, refreshed.transform([](bool isNew) {
-            return isNew ? Text::tr("%1 lists the volumes that there are now.").arg(kVolumeListFile)
+        note(kVolumeListFile, refreshed.transform([&site](bool isNew) {
+            return isNew ? Text::tr("%1 lists the volumes that there are now.")
+                               .arg(ownFile(site->castle, kVolumeListFile))
                          : QString();
         }));
     }

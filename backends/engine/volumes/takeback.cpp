@@ -77,9 +77,11 @@ Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, s
             Text::tr("a restore of %1 is not finished; a deploy goes on with it").arg(claim));
     }
     const QDate day = QDate::fromString(when, Qt::ISODate);
+    const bool isShared
+        = sharesBackupTarget(*site); // then another volume's may be the other cluster's
     const auto chosen = std::ranges::find_if(backups, [&](const VolumeBackup &it) {
-        return when.isEmpty() || it.name == when
-            || (day.isValid() && it.time.toLocalTime().date() <= day);
+        const bool isDue = when.isEmpty() || (day.isValid() && it.time.toLocalTime().date() <= day);
+        return it.name == when || (isDue && (!isShared || it.volume == volume.volume));
     });
     if (chosen == backups.cend()) {
         co_return failure(ErrorCode::NotFound,

@@ -5,6 +5,7 @@
 #include "backends/engine/files/filewriter.h"
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QDir>
 
@@ -16,10 +17,23 @@ namespace {
 
 QString volumeListPath(const Site &site)
 {
-    return QDir(site.filesFolder).filePath(kVolumeListFile);
+    return QDir(site.filesFolder).filePath(ownFile(site.castle, kVolumeListFile));
+}
+
+/// Where the castle's other clusters have theirs.
+QStringList otherVolumeLists(const Site &site)
+{
+    const QDir folder(site.filesFolder);
+    QStringList paths {folder.filePath(kVolumeListFile)};
+    for (const QString &replica : folder.entryList({kReplicaFolderPrefix + u'*'}, QDir::Dirs)) {
+        paths.append(folder.filePath(replica + u'/' + kVolumeListFile));
+    }
+    paths.removeAll(volumeListPath(site));
+    return paths;
 }
 
 /// Without the list.
+
 Async<ObservedVolumes> askForVolumes(KubernetesObjects objects, std::stop_token stop)
 {
     const KubernetesRef system {u"v1"_s, u"Namespace"_s, {}, u"kube-system"_s};
@@ -84,6 +98,32 @@ Result<VolumeList> loadVolumeList(const Site &site)
 Result<void> saveVolumeList(const Site &site, const VolumeList &list)
 {
     return writeWhole(volumeListPath(site), writeVolumeList(list));
+}
+
+bool sharesBackupTarget(const Site &site)
+{
+    return !otherVolumeLists(site).isEmpty();
+}
+
+Result<void> requireOwnVolumes(const Site &site, const ObservedVolumes &seen)
+{
+    for (const QString &path : otherVolumeLists(site)) {
+        const VolumeList other
+            = readVolumeList(readIfThere(path).value_or(QByteArray())).value_or(VolumeList());
+        for (const KeptVolume &kept :
+            other.finalAt.isValid() ? QList<KeptVolume>() : seen.awaited()) {
+            if (std::ranges::contains(other.volumes, kept.volume, &KeptVolume::volume)) {
+                return failure(ErrorCode::Conflict,
+                    Text::tr("the volume of %1 lives in another cluster of this castle, as %2 "
+                             "says, and two clusters would mix its backups. Destroy that cluster "
+                             "first, or delete %3 to begin empty")
+                        .arg(kept.claim,
+                            QDir::toNativeSeparators(path),
+                            QDir::toNativeSeparators(volumeListPath(site))));
+            }
+        }
+    }
+    return {};
 }
 
 bool isListClosed(const Site &site)

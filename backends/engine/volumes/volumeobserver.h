@@ -11,6 +11,14 @@ namespace castello {
 [[nodiscard]] Result<VolumeList> loadVolumeList(const Site &site);
 /// Errors: as writeWhole.
 [[nodiscard]] Result<void> saveVolumeList(const Site &site, const VolumeList &list);
+/// Whether the castle has, or had, another cluster with the same claims and the same backup target:
+/// a replica in a cloud, or its original.
+[[nodiscard]] bool sharesBackupTarget(const Site &site);
+
+/// Two clusters with one Longhorn volume would mix its backups. Errors: Conflict, when a volume
+/// that is to be restored lives in another cluster of the castle.
+[[nodiscard]] Result<void> requireOwnVolumes(const Site &site, const ObservedVolumes &seen);
+
 /// Whether a destroy has written it, and no deploy since.
 [[nodiscard]] bool isListClosed(const Site &site);
 

@@ -59,6 +59,7 @@ Async<LabStatus> LabClient::status(std::stop_token stop) const
         status.poolMembers << vmid.toInt();
     }
     status.volumes = strings(answer[u"volumes"_s]);
+    status.aws = answer[u"aws"_s].toVariant().toStringList();
     status.castles = strings(answer[u"castles"_s]);
     status.bootstrapCount = answer[u"bootstraps"_s].toInt();
     for (const QJsonValue &times : answer[u"faults"_s].toArray()) {
@@ -81,6 +82,7 @@ Async<LabCredentials> LabClient::credentials(std::stop_token stop) const
     credentials.factoryUrl = answer[u"factoryUrl"_s].toString();
     credentials.tofuToken = Secret(answer[u"tofuToken"_s].toString().toLatin1());
     credentials.proxyUrl = answer[u"proxyUrl"_s].toString();
+    credentials.awsKeyId = answer[u"awsKeyId"_s].toString().toLatin1();
     co_return credentials;
 }
 
@@ -123,7 +125,9 @@ Async<void> LabClient::furnish(LabFurniture furniture, std::stop_token stop) con
     return tell(m_socketPath,
         {{u"request"_s, u"furnish"_s},
             {u"castle"_s, furniture.castle},
+            {u"aws"_s, furniture.aws},
             {u"hosts"_s, hosts},
+
             {u"storages"_s, storages},
             {u"bridges"_s, QJsonArray::fromStringList(furniture.bridges)},
             {u"pools"_s, QJsonArray::fromStringList(furniture.pools)},
@@ -177,6 +181,12 @@ Async<void> LabClient::addMishap(QString kind, QString subject, std::stop_token 
     return tell(m_socketPath,
         {{u"request"_s, u"mishap"_s}, {u"kind"_s, kind}, {u"subject"_s, subject}},
         stop);
+}
+
+Async<void> LabClient::setAwsHabit(QString habit, QString value, std::stop_token stop) const
+{
+    return tell(
+        m_socketPath, {{u"request"_s, u"aws"_s}, {u"habit"_s, habit}, {u"value"_s, value}}, stop);
 }
 
 Async<void> LabClient::loseHost(

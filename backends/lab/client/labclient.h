@@ -28,6 +28,7 @@ struct LabCredentials
     QString factoryUrl;
     Secret tofuToken {}; ///< with the rights that OpenTofu needs
     QString proxyUrl {}; ///< by which other programs reach its machines
+    QByteArray awsKeyId {}; ///< its secret is the password
 };
 
 struct LabStorage
@@ -56,6 +57,7 @@ struct LabFurniture
     QStringList pools;
     QList<LabTemplate> templates {}; ///< where the host has none of that name
     QStringList repositories {}; ///< remotes that its Git server shall have
+    QJsonObject aws {}; ///< in place of hosts and the like: lab/shell/cloud.h
 };
 
 /// A VM of the lab, as its status tells.
@@ -84,6 +86,8 @@ struct LabStatus
     QList<int> poolMembers; ///< VMIDs in any pool
     QStringList volumes; ///< everything on the storages, `host/storage:volume`
     QStringList castles;
+    QStringList aws; ///< ids of all that its AWS holds
+
     int bootstrapCount = 0; ///< clusters begun in this world
     QList<int> faults; ///< how often each fault of the scenario came
     QJsonObject requests; ///< what the Proxmox API was asked: lab/shell/requesttally.h
@@ -141,6 +145,8 @@ public:
         QString host, std::chrono::seconds duration, std::stop_token stop) const;
     /// Something goes wrong in its clusters: see guests/mishaps.h.
     [[nodiscard]] Async<void> addMishap(QString kind, QString subject, std::stop_token stop) const;
+    /// Makes its AWS difficult: see shell/cloud.h.
+    [[nodiscard]] Async<void> setAwsHabit(QString habit, QString value, std::stop_token stop) const;
     /// A new, empty world, whose servers run that release of Proxmox VE (`8.3`); empty = as before.
     [[nodiscard]] Async<void> reset(std::stop_token stop, QString release = {}) const;
     [[nodiscard]] Async<void> stop(std::stop_token stop) const;

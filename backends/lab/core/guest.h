@@ -44,6 +44,8 @@ struct GuestHardware
     /// installed with, else the ISO in the CD drive; empty = nothing to start from.
     QString image;
     bool isFromIso = false; ///< the system disk is empty
+    /// Of a guest in a cloud, which is reached by that alone and does not know of it.
+    std::optional<IpAddress> publicAddress {};
 };
 
 /// What the agent in a guest tells.

@@ -7,6 +7,7 @@ target_sources(castello_lab_guests PRIVATE
     config/machineconfig.cpp
     config/pullsettings.cpp
     blockdisks.cpp
+    ec2guests.cpp
     endpoint.cpp
     flux/certmanager.cpp
     flux/charts.cpp
@@ -44,6 +45,6 @@ target_sources(castello_lab_guests PRIVATE
     storage/longhornreplicas.cpp
     storage/longhornvolumes.cpp
     storage/persistentvolumes.cpp)
-target_link_libraries(castello_lab_guests PUBLIC castello_lab_core castello_secrets)
+target_link_libraries(castello_lab_guests PUBLIC castello_lab_core castello_secrets PRIVATE castello_archive)
 
 add_subdirectory(face)

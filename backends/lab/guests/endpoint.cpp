@@ -20,11 +20,17 @@ Endpoint endpointOf(const TalosMachine &machine, Endpoint::Kind kind, quint16 po
     Endpoint endpoint;
     endpoint.kind = kind;
     endpoint.vmid = machine.vmid();
-    endpoint.address = *machine.address();
+    endpoint.address = machine.hardware().publicAddress.value_or(*machine.address());
+
     endpoint.port = port;
     endpoint.boot = machine.boot();
     endpoint.dnsNames = {machine.hostname()};
-    endpoint.certificateAddresses = {endpoint.address};
+    // Both. Source: Talos v1.13, platform/aws ExternalIPs and secrets/api_cert_sans.go.
+    endpoint.certificateAddresses = {*machine.address()};
+    if (machine.hardware().publicAddress) {
+        endpoint.certificateAddresses.append(endpoint.address);
+    }
+
     return endpoint;
 }
 

@@ -40,16 +40,21 @@ GuestPark::~GuestPark()
 
 void GuestPark::poweredOn(const GuestHardware &hardware)
 {
-    const auto image = m_images(hardware.image);
-    if (!image) {
-        return;
+    if (const auto image = m_images(hardware.image)) {
+        start(hardware, *image);
     }
+}
+
+TalosMachine &GuestPark::start(const GuestHardware &hardware, const TalosImage &image)
+{
+
     auto &machine = m_machines[hardware.vmid];
     if (!machine) {
         machine = std::make_unique<TalosMachine>(hardware.vmid);
     }
-    machine->powerOn(hardware, *image, m_random);
+    machine->powerOn(hardware, image, m_random);
     settle();
+    return *machine;
 }
 
 void GuestPark::poweredOff(int vmid)

@@ -48,6 +48,8 @@ public:
     BackupStores backups {};
 
     void poweredOn(const GuestHardware &hardware) override;
+    /// With an image that is none of the factory's.
+    TalosMachine &start(const GuestHardware &hardware, const TalosImage &image);
     void poweredOff(int vmid) override;
     void destroyed(int vmid) override;
     /// That of the extension, from maintenance on. Source: siderolabs/extensions,

@@ -3,6 +3,7 @@
 # The HTTP server alone, for whoever shows something of the lab over HTTP.
 castello_add_library(castello_lab_http)
 target_sources(castello_lab_http PRIVATE
+    
     httpconnection.cpp
     httpmessage.cpp
     httpserver.cpp)
@@ -10,7 +11,9 @@ target_link_libraries(castello_lab_http PUBLIC castello_model Qt6::Network)
 
 castello_add_library(castello_lab_shell)
 target_sources(castello_lab_shell PRIVATE
+        cloud.cpp
     controlsocket.cpp
+
     drills.cpp
     githost.cpp
     lablog.cpp

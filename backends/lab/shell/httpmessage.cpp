@@ -65,7 +65,9 @@ QByteArray writeHttpResponse(const HttpResponse &response, bool keepsAlive, bool
     const QString date = QLocale::c().toString(
         QDateTime::currentDateTimeUtc(), QStringLiteral("ddd, dd MMM yyyy hh:mm:ss 'GMT'"));
     text += "Connection: " + QByteArray(keepsAlive ? "Keep-Alive" : "close") + "\r\n";
-    text += "Date: " + date.toLatin1() + "\r\n";
+    if (!std::ranges::contains(response.headers, "Date", &HttpHeaders::value_type::first)) {
+        text += "Date: " + date.toLatin1() + "\r\n";
+    }
     if (response.more) {
         return text + "Transfer-Encoding: chunked\r\n\r\n";
     }

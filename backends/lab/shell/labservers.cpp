@@ -79,7 +79,8 @@ QJsonObject describe(const QString &fileName, const QByteArray &pem)
 
 } // namespace
 
-Result<std::unique_ptr<LabServers>> LabServers::start(Handler api, Handler factory)
+Result<std::unique_ptr<LabServers>> LabServers::start(
+    Handler api, Handler factory, HttpHandler cloud)
 {
     const auto authority = createAuthority(profile(u"Castello lab authority"_s));
     if (!authority) {
@@ -108,7 +109,8 @@ Result<std::unique_ptr<LabServers>> LabServers::start(Handler api, Handler facto
     servers->m_fingerprint = certificates->first().digest(QCryptographicHash::Sha256);
     servers->m_api = std::make_unique<HttpServer>(options, adapted(std::move(api)));
     servers->m_factory = std::make_unique<HttpServer>(options, adapted(std::move(factory)));
-    for (auto *server : {servers->m_api.get(), servers->m_factory.get()}) {
+    servers->m_cloud = std::make_unique<HttpServer>(options, std::move(cloud));
+    for (auto *server : {servers->m_api.get(), servers->m_factory.get(), servers->m_cloud.get()}) {
         if (const auto listening = server->listen(); !listening) {
             return std::unexpected(listening.error());
         }
@@ -120,6 +122,7 @@ void LabServers::dropConnections()
 {
     m_api->dropConnections();
     m_factory->dropConnections();
+    m_cloud->dropConnections();
 }
 
 QString LabServers::apiUrl() const

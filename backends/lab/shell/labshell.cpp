@@ -102,6 +102,10 @@ Result<void> LabShell::start()
             m_lastRequest.start();
             respond(request.path.startsWith("/flux/") ? serveFluxRelease(request)
                                                       : m_universe->factory.handle(request));
+        },
+        [this](const HttpRequest &request, const HttpResponder &respond) {
+            m_lastRequest.start();
+            respond(m_universe->cloud.serve(request));
         });
     if (!servers) {
         return std::unexpected(servers.error());
@@ -141,6 +145,7 @@ void LabShell::makeUniverse()
     m_universe->world.access.addToken(labToken(), m_tokenSecret);
     m_universe->world.access.addToken(labTofuToken(), m_tokenSecret);
     m_universe->world.access.users[labUser().user].password = m_password;
+    m_universe->cloud.api.logins[Cloud::kKeyId.latin1()] = {m_password.reveal().toByteArray()};
     m_universe->world.tickets = Tickets(freshSecret());
     if (m_servers) {
         showCertificates();
@@ -196,6 +201,7 @@ const QMap<QString, LabShell::Control> &LabShell::controls()
         {u"scenario"_s, &LabShell::setScenario},
         {u"trouble"_s, &LabShell::addTrouble},
         {u"mishap"_s, &LabShell::addMishap},
+        {u"aws"_s, &LabShell::setAwsHabit},
         {u"outage"_s, &LabShell::beginOutage},
         {u"drill"_s, &LabShell::drill},
         {u"vitals"_s, &LabShell::vitals},
@@ -224,7 +230,7 @@ void LabShell::handle(const QJsonObject &request, Answer answer)
 
 QJsonObject LabShell::status(const QJsonObject &)
 {
-    QJsonArray vms;
+    QJsonArray vms = m_universe->cloud.instances();
     for (const auto &[vmid, vm] : m_universe->world.vms) {
         vms << QJsonObject {{u"vmid"_s, vmid},
             {u"name"_s, vm.name()},
@@ -254,6 +260,8 @@ QJsonObject LabShell::status(const QJsonObject &)
         {u"vms"_s, vms},
         {u"poolMembers"_s, poolMembers(m_universe->world)},
         {u"volumes"_s, volumes},
+        {u"aws"_s, m_universe->cloud.things()},
+
         {u"castles"_s, QJsonArray::fromStringList(m_castles)},
         {u"requests"_s, m_tally.toJson()},
         {u"faults"_s, faultCounts(m_universe->world.faults)},
@@ -269,7 +277,8 @@ QList<IpAddress> LabShell::addressesOf(const QString &host) const
     // Names and load balancers lead to whoever says that they are his.
     for (const auto &[vmid, machine] : m_universe->guests.machines()) {
         const auto &config = machine->disk().config;
-        if (machine->isApiServerUp() && config && QUrl(config->endpoint).host() == host) {
+        if (machine->isApiServerUp() && config && !machine->hardware().publicAddress
+            && QUrl(config->endpoint).host() == host) {
             addresses.append(*machine->address());
         }
     }
@@ -282,7 +291,17 @@ std::optional<quint16> LabShell::portFor(const QString &host, quint16 port) cons
     if (isOwn && (port == m_servers->apiPort() || port == m_servers->factoryPort())) {
         return port;
     }
+    if (const auto behind = m_universe->cloud.guests.route(host, port)) {
+        return m_universe->wires.find(behind->first, behind->second);
+    }
+    if (port == 443 && host.endsWith(m_universe->cloud.region.name + ".amazonaws.com"_L1)) {
+        return m_servers->cloudPort();
+    }
+    if (m_universe->cloud.has(host)) {
+        return std::nullopt; // it is not let in
+    }
     for (const IpAddress &address : addressesOf(host)) {
+
         if (const auto found = m_universe->wires.find(address, port)) {
             return found;
         }
@@ -308,7 +327,9 @@ QJsonObject LabShell::credentials(const QJsonObject &)
         {u"token"_s, token},
         {u"tofuToken"_s, QString(labTofuToken().toString() + u'=' + token.section(u'=', 1))},
         {u"proxyUrl"_s, u"http://127.0.0.1:%1"_s.arg(m_proxy.serverPort())},
+        {u"awsKeyId"_s, Cloud::kKeyId},
         {u"user"_s, labUser().user},
+
         {u"password"_s, QString::fromUtf8(m_password.reveal())},
         {u"factoryUrl"_s, m_servers->factoryUrl()}};
 }
@@ -325,7 +346,9 @@ QJsonObject LabShell::furnishWorld(const QJsonObject &request)
             return failed(error);
         }
     }
-    return done(furnish(m_universe->world, request));
+    const QJsonObject aws = request[u"aws"].toObject();
+    return done(
+        !aws.isEmpty() ? m_universe->cloud.furnish(aws) : furnish(m_universe->world, request));
 }
 
 QJsonObject LabShell::addVm(const QJsonObject &request)
@@ -382,6 +405,13 @@ QJsonObject LabShell::addMishap(const QJsonObject &request)
             Mishaps::names().keys().join(u", "_s)));
     }
     return {};
+}
+
+/// `{habit, value}`: see Cloud::setHabit.
+QJsonObject LabShell::setAwsHabit(const QJsonObject &request)
+{
+    return done(
+        m_universe->cloud.setHabit(request[u"habit"].toString(), request[u"value"].toString()));
 }
 
 /// `{host, seconds}`: see loseHost.

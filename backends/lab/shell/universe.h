@@ -7,6 +7,7 @@
 #include "backends/lab/core/wiremap.h"
 #include "backends/lab/core/world.h"
 #include "backends/lab/guests/guestpark.h"
+#include "backends/lab/shell/cloud.h"
 #include "backends/lab/shell/githost.h"
 
 #include <QJsonArray>
@@ -30,6 +31,7 @@ public:
     GuestPark guests;
     World world;
     PveApi api;
+    Cloud cloud {scheduler, guests};
 };
 
 /// Whose rights the lab hands out: one user with one token.

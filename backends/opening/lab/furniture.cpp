@@ -5,10 +5,13 @@
 #include "backends/engine/folders.h"
 #include "backends/imagefactory/imagefactory.h"
 #include "model/castle/machine.h"
+#include "model/providers/aws/awslayout.h"
+#include "model/providers/aws/instancetypes.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
 
 #include <QFileInfo>
+#include <QJsonArray>
 
 namespace castello {
 
@@ -23,6 +26,24 @@ QString labImageOf(const Castle &castle)
         .section(u"/image/"_s, 1);
 }
 
+QJsonObject awsFurnitureFor(const Castle &replica)
+{
+    QJsonArray types;
+    for (const Machine &machine : machinesOf(replica)) {
+        const QString name = instanceTypeOf(awsOf(replica), machine);
+        const KnownType type
+            = knownType(name).value_or(KnownType {name, machine.cores, machine.memory});
+        types << QJsonObject {{u"name"_s, name},
+            {u"cores"_s, type.cores},
+            {u"memory"_s, type.memory.count},
+            {u"architecture"_s,
+                architectureOf(name) == Architecture::Arm64 ? u"arm64"_s : u"x86_64"_s}};
+    }
+    return {{u"region"_s, awsOf(replica).region},
+        {u"talos"_s, replica.versions.talos},
+        {u"types"_s, types}};
+}
+
 } // namespace
 
 QString labInfrastructure(const Castle &castle)
@@ -35,6 +56,17 @@ LabFurniture furnitureFor(const Castle &castle)
 {
     LabFurniture furniture;
     furniture.castle = castle.name;
+    if (castle.gitops.infrastructure) {
+        furniture.repositories.append(labInfrastructure(castle));
+    }
+    if (castle.gitops.workloads) {
+        furniture.repositories.append(castle.gitops.workloads->remote);
+    }
+    if (castle.replica) {
+        furniture.aws = awsFurnitureFor(castle);
+        return furniture;
+    }
+
     for (const Machine &machine : machinesOf(castle)) {
         if (!furniture.hosts.contains(machine.host.host)) {
             furniture.hosts.append(machine.host.host);
@@ -47,12 +79,7 @@ LabFurniture furnitureFor(const Castle &castle)
         furniture.bridges += provider.bridges.values();
         furniture.pools.append(provider.pool);
     }
-    if (castle.gitops.infrastructure) {
-        furniture.repositories.append(labInfrastructure(castle));
-    }
-    if (castle.gitops.workloads) {
-        furniture.repositories.append(castle.gitops.workloads->remote);
-    }
+
     for (const HostRef &host : castle.hosts()) {
         const ProxmoxSettings provider = proxmoxOf(castle.providers.value(host.provider));
         if (!provider.templateVm.isEmpty() && furniture.hosts.contains(host.host)) {

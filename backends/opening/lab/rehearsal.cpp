@@ -3,13 +3,17 @@
 #include "backends/opening/lab/rehearsal.h"
 
 #include "backends/engine/folders.h"
+#include "backends/http/httpclient.h"
 #include "backends/lab/client/labaddressmap.h"
 #include "backends/lab/client/labkeystore.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/opening/lab/furniture.h"
 #include "backends/opening/makesite.h"
+#include "backends/providers/aws/awsprovider.h"
 #include "backends/providers/proxmox/openproxmox.h"
+#include "model/providers/aws/awslayout.h"
+#include "model/providers/porting.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
 
@@ -33,7 +37,44 @@ std::chrono::system_clock::time_point labTime(const LabStatus &status)
         std::chrono::milliseconds(time.toMSecsSinceEpoch()));
 }
 
-/// The lab's Proxmox VE stands for every provider.
+/// Tells the lab's time, by which its AWS judges signatures.
+class LabClock : public Clock
+{
+public:
+    explicit LabClock(const Site &site)
+        : m_time(site.time)
+        , m_clock(site.clock)
+    { }
+
+    [[nodiscard]] std::chrono::system_clock::time_point now() const override { return m_time(); }
+    [[nodiscard]] Async<void> sleepFor(
+        std::chrono::milliseconds duration, std::stop_token stop) const override
+    {
+        return m_clock->sleepFor(duration, std::move(stop));
+    }
+
+private:
+    std::function<std::chrono::system_clock::time_point()> m_time;
+    std::shared_ptr<const Clock> m_clock;
+};
+
+Result<void> connectToLabAws(Site &site, const LabCredentials &credentials)
+{
+    const TlsTrust trust {GivenAuthorities {credentials.authority}, kLoopback, {}};
+    const auto client
+        = aws::Client::create({awsOf(site.castle).region,
+                                  aws::fixedKeys({credentials.awsKeyId, credentials.password}),
+                                  std::make_shared<LabClock>(site)},
+            [&](const SocketAddress &endpoint) {
+                return std::make_shared<const HttpClient>(endpoint, trust, site.addresses);
+            });
+    return client.transform([&site](const aws::Client &it) {
+        site.providers.insert(site.castle.replica->provider, makeAws(it, site.castle, site.clock));
+    });
+}
+
+/// The lab's Proxmox VE stands for every one of the castle's.
+
 Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std::stop_token stop)
 {
     CASTELLO_CO_TRY(credentials, lab.credentials(stop));
@@ -45,7 +86,11 @@ Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std
         !set) {
         co_return std::unexpected(set.error());
     }
+    if (site->castle.replica) {
+        co_return connectToLabAws(*site, credentials);
+    }
     // The lab's images are not real ones.
+
     ProviderOpening opening = openingAt(*site, rehearsalFolder(site->castle) + "/images"_L1);
     const auto now = [time = site->time] { return wholeSeconds(time()); };
     const TlsTrust trust {PinnedCertificate {credentials.fingerprint}, {}, {}};
@@ -64,8 +109,9 @@ Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std
 /// So that the lab knows what the images of its templates are.
 Async<void> makeLabImagesKnown(std::shared_ptr<Site> site, std::stop_token stop)
 {
-    const bool hasTemplates = std::ranges::any_of(site->castle.providers,
-        [](const ProviderSettings &given) { return !proxmoxOf(given).templateVm.isEmpty(); });
+    const bool hasTemplates = !site->castle.replica
+        && std::ranges::any_of(site->castle.providers,
+            [](const ProviderSettings &given) { return !proxmoxOf(given).templateVm.isEmpty(); });
     if (!hasTemplates) {
         co_return {};
     }
@@ -87,8 +133,9 @@ Async<LabAccess> openLabAccess(std::stop_token stop)
 
 Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std::stop_token stop)
 {
+    castle = castleAt(castle);
     for (const ProviderKind *kind : kindsOf(castle)) {
-        if (kind != ProxmoxSettings::kind()) {
+        if (kind != ProxmoxSettings::kind() && kind != AwsSettings::kind()) {
             co_return failure(ErrorCode::InvalidInput,
                 QCoreApplication::translate("castello::OpenSite",
                     "the lab does not play %1, so this castle cannot be rehearsed")
@@ -107,10 +154,11 @@ Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std
     CASTELLO_CO_TRY(status, lab.status(stop));
     CASTELLO_CO_CHECK(lab.furnish(furnitureFor(castle), stop));
     made->isLab = true;
-    made->castle.secrets.bundle = SecretsSettings().bundle; // in our folder, whatever the file says
+    made->castle.secrets.bundle
+        = ownFile(castle, SecretsSettings().bundle); // in our folder, whatever the file says
     made->speed = status.speed;
     made->filesFolder = rehearsalFolder(castle) + "/infrastructure"_L1;
-    made->stateFolder = rehearsalFolder(castle) + "/journal"_L1;
+    made->stateFolder = journalFolderOf(castle, true);
     made->fluxFolder = rehearsalFolder(castle) + "/flux"_L1;
     const QString repositories = labFolder() + "/git"_L1;
     if (made->infrastructure) {

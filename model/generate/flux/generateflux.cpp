@@ -101,8 +101,13 @@ void addParts(Tree &tree, const Castle &castle, const QList<FluxPart> &parts)
 void addRoomForApps(Tree &tree, const Castle &castle)
 {
     tree.add(u"apps/base/kustomization.yaml"_s, emitYaml(kustomizationFile({})));
-    tree.add(u"apps/%1/kustomization.yaml"_s.arg(castle.name),
-        emitYaml(kustomizationFile({u"../base"_s})));
+    const QString origin = castle.replica ? castle.replica->origin : castle.name;
+    tree.add(
+        u"apps/%1/kustomization.yaml"_s.arg(origin), emitYaml(kustomizationFile({u"../base"_s})));
+    if (castle.replica) { // runs what its origin runs
+        tree.add(u"apps/%1/kustomization.yaml"_s.arg(castle.name),
+            emitYaml(kustomizationFile({u"../"_s + origin})));
+    }
 }
 
 /// What the sops program does with files of this repository: opened by the operators and the

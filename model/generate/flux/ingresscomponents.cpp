@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/ingresscomponents.h"
 
+#include "model/providers/porting.h"
+#include "model/providers/talosplatform.h"
 #include "model/yaml/yamlpath.h"
 
 namespace castello {
@@ -77,6 +79,15 @@ YamlValue traefikValues(const Castle &castle)
                     address->toString()}}));
     }
     YamlValue values = YamlValue::mapping({{u"service"_s, service}});
+    if (hasProviderBalancer(castle)) { // which goes to any machine that runs workloads
+        values = *withYamlValue(
+            values, {u"service"_s, u"spec"_s}, YamlValue::mapping({{u"type"_s, u"NodePort"_s}}));
+        for (const IngressPort &port : kIngressPorts) {
+            values = *withYamlValue(values,
+                {u"ports"_s, QString::fromLatin1(port.entryPoint), u"nodePort"_s},
+                port.inner);
+        }
+    }
     // Without certificates HTTPS is a warning in the browser, which remembers a permanent redirect.
     if (const auto &certificates = castle.components.certManager) {
         values = *withYamlValue(values,

@@ -27,6 +27,7 @@ constexpr auto kOmissions = std::to_array<TofuOmission>({
     {"networks.*.dhcpRange", "nowhere: keep the groups' addresses out of it"},
     {"providers.*.credentials", "the environment"},
     {"providers.*.authority providers.*.fingerprint", "see Certificates"},
+    {"groups.*.instanceType", "nowhere: it is for AWS"},
     {"providers.*.hosts", "nowhere: groups name those that are used"},
     {"providers.*.imageTransfer", "nowhere: the hosts fetch the image"},
     {"secrets", "`talos/secrets.sops.yaml`, encrypted for the operators"},

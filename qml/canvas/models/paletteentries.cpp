@@ -124,6 +124,13 @@ QList<PaletteEntry> paletteEntries()
             Text::tr(
                 "Copies of the volumes on a NAS or in a bucket: the castle rises with its data."),
             kService},
+        {PaletteKind::Cloud,
+            u"cloud"_s,
+            u"cloud"_s,
+            u"AWS"_s,
+            Text::tr("A region where the same castle can be deployed, beside the one at home or in "
+                     "its place."),
+            {440, 160}},
     };
 }
 

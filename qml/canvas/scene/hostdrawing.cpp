@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/hostdrawing.h"
 
+#include "model/providers/porting.h"
 #include "qml/canvas/scene/scenemetrics.h"
 
 #include <QSet>
@@ -23,6 +24,9 @@ class Collector
 public:
     explicit Collector(const SceneInput &input)
         : m_input(input)
+        , m_there(input.live.cloud().isEmpty() ? input.castle
+                                               : castleAt(input.castle, input.live.cloud()))
+
     { }
 
     [[nodiscard]] QList<HostDrawing> collect()
@@ -52,7 +56,7 @@ private:
     /// A group has its header on each of its hosts even without a machine, to be counted up.
     void addGroups()
     {
-        for (const Group &group : m_input.castle.groups) {
+        for (const Group &group : m_there.groups) {
             for (const HostRef &host : group.hosts) {
                 section(host, group.key);
             }
@@ -64,7 +68,7 @@ private:
 
     void addMachines()
     {
-        Castle castle = m_input.castle;
+        Castle castle = m_there;
         for (Group &group : castle.groups) {
             if (group.hosts.isEmpty()) {
                 group.hosts.append(HostRef {}); // else the group would have no machines at all
@@ -123,12 +127,12 @@ private:
     }
 
     /// On the first host of the group; where that is no longer in the castle, what comes first.
-    static void chooseMain(QList<HostDrawing> &drawings)
+    void chooseMain(QList<HostDrawing> &drawings) const
     {
         QSet<QString> seen;
         for (HostDrawing &host : drawings) {
             for (GroupDrawing &drawing : host.groups) {
-                const Group *group = drawing.group;
+                const Group *group = m_there.findGroup(drawing.key);
                 drawing.isMain = group ? group->hosts.value(0) == host.host.value_or(HostRef())
                                        : !seen.contains(drawing.key);
                 seen.insert(drawing.key);
@@ -137,6 +141,8 @@ private:
     }
 
     const SceneInput &m_input;
+    const Castle m_there; ///< machines are drawn where they are looked at
+
     QMap<HostRef, QList<GroupDrawing>> m_hosts;
     QSet<QUuid> m_wanted;
 };

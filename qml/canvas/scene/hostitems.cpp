@@ -27,12 +27,17 @@ CanvasItem hostItem(const SceneInput &input, const HostDrawing &drawing, const Q
     }
     item.path = item.key;
     item.kind = ItemKind::Host;
-    item.icon = u"host"_s;
+    const ProviderKind &kind = kindAt(input.castle, *drawing.host);
+    item.icon = kind.porting ? u"cloud"_s : u"host"_s;
     item.kindName = Text::tr("Host");
-    item.title = drawing.host->host;
-    item.badges = {kindAt(input.castle, *drawing.host).words().host};
+    item.title = kind.hostTitle
+        ? kind.hostTitle(input.castle.providers.value(drawing.host->provider), drawing.host->host)
+        : drawing.host->host;
+    item.badges = {kind.words().host};
     if (drawing.groups.isEmpty()) {
-        item.lines = {Text::tr("Drop control planes or workers here")};
+        item.lines = {kind.porting
+                ? Text::tr("For a replica: choose %1 as the provider").arg(drawing.host->provider)
+                : Text::tr("Drop control planes or workers here")};
     }
     const auto &world = input.live.world();
     if (world && world->world.hosts.contains(*drawing.host)) {
@@ -100,11 +105,13 @@ QString spaced(Mebibytes size)
     return size.toString().insert(size.toString().size() - 3, QChar::Nbsp);
 }
 
-QStringList machineLines(const MachineDrawing &drawing)
+QStringList machineLines(const Castle &castle, const MachineDrawing &drawing)
 {
     const Machine &machine = drawing.machine;
     QStringList lines;
-    if (machine.interfaces.isEmpty()) {
+    if (const auto sizeName = kindAt(castle, machine.host).sizeName) {
+        lines.append(sizeName(castle, machine));
+    } else if (machine.interfaces.isEmpty()) {
         lines.append(drawing.state == ItemState::Leaving || drawing.state == ItemState::Gone
                 ? Text::tr("VM %1").arg(machine.preferredId)
                 : Text::tr("no network"));
@@ -130,6 +137,8 @@ CanvasItem machinePattern(const HostDrawing &host, const GroupDrawing &group)
 }
 
 void describe(CanvasItem *item,
+    const Castle &castle,
+
     const HostDrawing &host,
     const GroupDrawing &group,
     const MachineDrawing &drawing)
@@ -142,7 +151,7 @@ void describe(CanvasItem *item,
     if (item->whereabouts != whereabouts) { // as in the one before it
         item->whereabouts = whereabouts;
     }
-    const QStringList lines = machineLines(drawing);
+    const QStringList lines = machineLines(castle, drawing);
     item->lines = item->lines.size() == lines.size() && item->lines.last() == lines.last()
         ? QStringList {lines.first(), item->lines.last()}
         : lines;
@@ -166,7 +175,7 @@ QList<CanvasItem> hostItems(
         y += kGroupHeader;
         CanvasItem card = machinePattern(drawing, group);
         for (qsizetype i = 0; i < group.machines.size(); ++i) {
-            describe(&card, drawing, group, group.machines.at(i));
+            describe(&card, input.castle, drawing, group, group.machines.at(i));
             card.area = {QPointF(left + double(i % columns) * (kCardSize.width() + kCardGap),
                              y + double(i / columns) * (kCardSize.height() + kCardGap)),
                 kCardSize};

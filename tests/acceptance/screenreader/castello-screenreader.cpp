@@ -50,7 +50,8 @@ QStringList itemsOf(const Castle &castle)
     names.append(components.traefik ? QStringList {u"Ingress"_s} : QStringList());
     names.append(components.certManager ? QStringList {u"Certificates"_s} : QStringList());
     names.append(castle.versions.flux.isEmpty() ? QStringList() : QStringList {u"Flux"_s});
-    for (const auto &repository : {castle.gitops.infrastructure, castle.gitops.workloads}) {
+    for (const auto &repository :
+        {std::optional<GitRepository>(castle.gitops.infrastructure), castle.gitops.workloads}) {
         if (repository) {
             names.append(u"Repository "_s + repository->remote.section(u'/', -1));
         }

@@ -50,7 +50,7 @@ void TestArguments::refusesWithTheRemedy_data()
     QTest::newRow("too many files") << u"plan a b"_s << u"Usage: castello plan FILE"_s;
     QTest::newRow("an option of another command") << u"validate a --yes"_s << u"--yes"_s;
     QTest::newRow("an unknown option") << u"plan a --force"_s << u"force"_s;
-    QTest::newRow("another provider") << u"plan a --provider aws"_s << u"lab"_s;
+    QTest::newRow("a move to nowhere") << u"move a"_s << u"--to"_s;
     QTest::newRow("a speed of nothing") << u"plan a --speed 0"_s << u"1 to 1000"_s;
 }
 

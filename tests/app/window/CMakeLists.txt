@@ -8,7 +8,7 @@ castello_add_test(tst_mainwindow LINK castello_window)
 castello_add_test(tst_notices LINK castello_window)
 castello_add_test(tst_smallcomforts LINK castello_window)
 castello_add_test(tst_workbench LINK castello_window)
-foreach(name tst_firstminute tst_livingwindow tst_runends tst_revealedsecrets tst_snapshotcommand) # with labs of their own
+foreach(name tst_cloudwindow tst_firstminute tst_livingwindow tst_runends tst_revealedsecrets tst_snapshotcommand) # with labs of their own
     castello_add_test(${name} LINK castello_window)
     add_dependencies(${name} castello castello-lab)
     set_tests_properties(${name} PROPERTIES TIMEOUT 600)

@@ -6,7 +6,7 @@ target_sources(castello_test_stage PRIVATE guestmachine.cpp guestnetwork.cpp gue
 target_link_libraries(castello_test_stage PUBLIC castello_engine castello_lab_shell)
 castello_add_library(castello_test_castlestage)
 target_sources(castello_test_castlestage PRIVATE castlestage.cpp)
-target_link_libraries(castello_test_castlestage PUBLIC castello_test_stage castello_proxmox)
+target_link_libraries(castello_test_castlestage PUBLIC castello_test_stage castello_aws castello_proxmox)
 castello_add_test(tst_convergence LINK castello_test_castlestage rapidcheck)
 castello_add_test(tst_cutoffhosts LINK castello_test_castlestage)
 castello_add_test(tst_earlierrelease LINK castello_test_castlestage)

@@ -2,12 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/backends/engine/castlestage.h"
 
+#include "backends/providers/aws/awsprovider.h"
+#include "model/providers/porting.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/guestwire.h"
+#include "tests/support/ec2transport.h"
 #include "tests/support/proxmoxover.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
+#include <QUrlQuery>
 
 namespace castello::test {
 
@@ -46,11 +50,52 @@ CastleStage::CastleStage(Castle wanted)
     : Stage(std::move(wanted))
 {
     universe.world.access.addToken(lab::labToken(), Secret(kToken));
-    furnish(universe.world, castle);
+    if (const Castle atHome = castleAt(castle); !atHome.replica) {
+        furnish(universe.world, atHome);
+    }
+    universe.cloud.api.logins[lab::Cloud::kKeyId.latin1()] = {kToken};
+    universe.cloud.guests.publish(castle.versions.talos);
+}
+
+void CastleStage::connectToAws(Site &site, GuestWire &wire)
+{
+    const auto passes
+        = [this, passes = wire.fate, tells = wire.arrived](const HttpRequest &request) {
+              const QByteArray form = request.body.value_or(QByteArray());
+              const QString action = QUrlQuery(QString::fromUtf8(form)).queryItemValue(u"Action"_s);
+              const Fate met = passes(u"AWS "_s + action);
+              if (met == Fate::Answered || met == Fate::AnswerLost) {
+                  tells(u"AWS "_s + action);
+                  if (toAws) {
+                      toAws(action, form);
+                  }
+              }
+              return met;
+          };
+    const auto way = std::make_shared<Ec2Transport::Wire>(
+        universe.scheduler, universe.cloud.api, [] { return 20ms; }, passes);
+    const auto client = aws::Client::create(
+        {.region = universe.cloud.region.name,
+            .keys = aws::fixedKeys({lab::Cloud::kKeyId.latin1(), Secret(kToken)}),
+            .clock = site.clock,
+            .jitter = [] { return 0.5; }},
+        [&way](const SocketAddress &endpoint) {
+            return std::make_shared<const Ec2Transport>(way, endpoint);
+        });
+    site.providers.insert(
+        site.castle.replica->provider, makeAws(client.value(), site.castle, site.clock));
+    wire.route = [this](const SocketAddress &dialled) {
+        const auto behind = universe.cloud.guests.route(dialled.host, dialled.port);
+        return behind ? behind->first.toString() : QString();
+    };
 }
 
 void CastleStage::connect(const std::shared_ptr<Site> &site, GuestWire &wire)
 {
+    if (site->castle.replica) {
+        connectToAws(*site, wire);
+        return;
+    }
     const auto nameOf = [](const HttpRequest &request) {
         return QString::fromLatin1(request.method + ' ' + request.target);
     };
@@ -62,10 +107,10 @@ void CastleStage::connect(const std::shared_ptr<Site> &site, GuestWire &wire)
                 const HttpRequest &request) { return passes(nameOf(request)); },
             [tells = wire.arrived, nameOf](
                 const HttpRequest &request) { tells(nameOf(request)); }}));
-    for (const QString &provider : castle.providers.keys()) {
+    for (const QString &provider : site->castle.providers.keys()) {
         site->providers.insert(provider,
             proxmoxOver(transport,
-                castle,
+                site->castle,
                 site->clock,
                 provider,
                 site->factory,

@@ -6,7 +6,7 @@
 
 namespace castello::test {
 
-/// A stage whose machines live on the lab's Proxmox VE.
+/// A stage whose machines live on the lab's Proxmox VE, or at its AWS.
 class CastleStage : public Stage
 {
 public:
@@ -14,7 +14,12 @@ public:
 
     [[nodiscard]] QStringList state() override;
 
+    /// Told of every request to AWS that is sent, as its form says it.
+    std::function<void(const QString &action, const QByteArray &form)> toAws;
+
 private:
+    void connectToAws(Site &site, GuestWire &wire);
+
     void connect(const std::shared_ptr<Site> &site, GuestWire &wire) override;
 };
 

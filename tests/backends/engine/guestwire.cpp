@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 const lab::Endpoint *GuestWire::find(const SocketAddress &address) const
 {
-    const QString host = route ? route(address.host) : address.host;
+    const QString host = route ? route(address) : address.host;
     const auto it = std::ranges::find_if(park.endpoints(), [&](const lab::Endpoint &open) {
         return open.address.toString() == host && open.port == address.port;
     });

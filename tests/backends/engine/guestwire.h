@@ -21,7 +21,7 @@ struct GuestWire
     std::function<void(const QString &)> arrived; ///< right before it is carried out
 
     /// From the name or address that is dialled to that of a guest; none = they are the same.
-    std::function<QString(const QString &)> route {};
+    std::function<QString(const SocketAddress &)> route {};
 
     /// Who listens there; null = nobody.
     [[nodiscard]] const lab::Endpoint *find(const SocketAddress &address) const;

@@ -9,6 +9,7 @@
 #include "backends/secrets/sops/bundlefile.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/plan/ownership.h"
+#include "model/providers/porting.h"
 #include "tests/backends/engine/guestnetwork.h"
 #include "tests/support/factorytransport.h"
 #include "tests/support/files.h"
@@ -27,7 +28,6 @@ namespace {
 
 constexpr lab::Scheduler::Time kBeginning {std::chrono::milliseconds {1'795'368'000'000}};
 const QUuid kCastleId(u"0b5c1c7e-6f7a-4f0e-9d65-3a1f2b9c8d7e"_s);
-const QString kBundle = u"infrastructure/talos/secrets.sops.yaml"_s;
 
 /// Making them takes a second, most of it for one long key.
 struct OperatorsSecrets
@@ -93,13 +93,21 @@ Stage::Stage(Castle wanted)
     castle.gitops = {};
     const OperatorsSecrets &secrets = operatorsSecrets();
     m_keys->entries.insert(kOperatorIdentityName, secrets.identity);
-    const QString path = m_folder.filePath(kBundle);
-    QDir().mkpath(QFileInfo(path).path());
-    const auto written = createBundleFile(path,
-        secrets.bundle,
-        {AgeIdentity::parse(secrets.identity).value().recipient()},
-        QDateTime::currentDateTimeUtc());
-    Q_ASSERT(written);
+    const auto keep = [&](const QString &name, const SecretsBundle &bundle) {
+        const QString path = m_folder.filePath(u"infrastructure/"_s + name);
+        QDir().mkpath(QFileInfo(path).path());
+        const auto written = createBundleFile(path,
+            bundle,
+            {AgeIdentity::parse(secrets.identity).value().recipient()},
+            QDateTime::currentDateTimeUtc());
+        Q_ASSERT(written);
+    };
+    keep(SecretsSettings().bundle, secrets.bundle);
+    for (const QString &key : cloudsOf(castle)) {
+        static const SecretsBundle replicas
+            = createSecretsBundle(QDateTime::currentDateTimeUtc().addSecs(-3600)).value();
+        keep(castleAt(castle, key).secrets.bundle, replicas);
+    }
 }
 
 std::shared_ptr<Site> Stage::open()
@@ -111,7 +119,7 @@ std::shared_ptr<Site> Stage::open()
         }
     };
     auto site = std::make_shared<Site>();
-    site->castle = castle;
+    site->castle = castleAt(castle, cloud);
     site->castleId = kCastleId;
     site->isLab = true; // secrets are encrypted for whoever the key store knows
     site->contract = TalosContract::find(castle.versions.contract).value();

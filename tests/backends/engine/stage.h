@@ -42,6 +42,7 @@ public:
 
     lab::Universe universe;
     Castle castle; ///< what the next run shall make of the world
+    QString cloud; ///< the provider of its replica; empty = where its groups say
     /// Nobody sleeps longer than a moment between two looks, so that each step ends when what it
     /// waits for has come.
     bool isHasty = false;

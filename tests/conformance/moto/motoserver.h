@@ -96,6 +96,14 @@ public:
             .value();
     }
 
+    [[nodiscard]] std::shared_ptr<const HttpTransport> transport() const
+    {
+        return std::make_shared<const HttpClient>(
+            SocketAddress {QStringLiteral("127.0.0.1"), m_port},
+            TlsTrust {GivenAuthorities {m_certificate}, {}, {}},
+            std::make_shared<DirectAddressMap>());
+    }
+
 private:
     void writeFiles()
     {
@@ -119,14 +127,6 @@ private:
             || !writeFile(m_folder.filePath(u"images.json"_s), images.toUtf8())) {
             qFatal("moto's files cannot be written");
         }
-    }
-
-    [[nodiscard]] std::shared_ptr<const HttpTransport> transport() const
-    {
-        return std::make_shared<const HttpClient>(
-            SocketAddress {QStringLiteral("127.0.0.1"), m_port},
-            TlsTrust {GivenAuthorities {m_certificate}, {}, {}},
-            std::make_shared<DirectAddressMap>());
     }
 
     QByteArray post(const QByteArray &path,

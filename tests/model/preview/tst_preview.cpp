@@ -142,7 +142,7 @@ void TestPreview::staysYaml()
 {
     for (const GeneratedFile &file :
         previewOf(CastleBuilder().castle(), test::sampleCastleText()).files) {
-        if (!file.path.endsWith("ignore"_L1)) {
+        if (!file.path.endsWith("ignore"_L1) && !file.path.startsWith("tofu/"_L1)) {
             QVERIFY2(readYamlDocuments(file.content).has_value(), qPrintable(file.path));
         }
     }

@@ -33,6 +33,30 @@ inline QList<BrokenCastle> brokenCastles()
     const QString vip = u"cluster.endpoint.vip"_s;
     const QString pool = u"components.metallb.pool"_s;
 
+    const QString inCloud
+        = u"groups.controlplane.hosts = [cloud/a]\ngroups.worker.hosts = [cloud/a]\n"_s;
+    const QString cloud = u"providers.cloud = {type: aws, region: eu-central-1}\n"_s;
+
+    row("a region that is none",
+        u"provider-region"_s,
+        u"providers.cloud = {type: aws, region: Frankfurt}\n"_s + inCloud.chopped(1),
+        u"providers.cloud.region"_s);
+    row("machines at home and in a cloud",
+        u"provider-mixed"_s,
+        cloud + u"groups.worker.hosts = [cloud/a]"_s,
+        u"groups.controlplane.hosts"_s);
+    row("more cores than a known instance type has",
+        u"aws-instance-type"_s,
+        cloud + inCloud + u"groups.worker.cores = 16"_s,
+        u"groups.worker.instanceType"_s);
+    row("a VPC that is too large",
+        u"aws-network"_s,
+        cloud + inCloud + u"networks.lan.cidr = 192.168.0.0/15"_s,
+        u"networks.lan.cidr"_s);
+    row("a contract that is too old for AWS",
+        u"aws-talos"_s,
+        cloud + inCloud + u"versions.contract = v1.9"_s,
+        u"versions.talos"_s);
     row("a name with capitals", u"name-form"_s, u"metadata.name = TazLab"_s, u"metadata.name"_s);
     row("a group with an underscore",
         u"name-form"_s,

@@ -20,7 +20,7 @@ void addBrokenWorkloads(const auto &row)
         u"gitops.workloads.remote"_s);
     row("a project for a contract that the provider lacks",
         u"tofu-unwritten"_s,
-        u"versions.talos = v1.14.0\nversions.contract = v1.14\ngitops.infrastructure.tofu = true"_s,
+        u"versions.talos = v1.14.0\nversions.contract = v1.14\ncomponents = {}\ngitops.infrastructure.tofu = true"_s,
         u"gitops.infrastructure.tofu"_s);
     row("a remote on disk",
         u"git-remote"_s,

@@ -156,9 +156,9 @@ void TestPreviewPanel::marksTheSelectedLinesOfTheCastle()
 void TestPreviewPanel::filtersFiles()
 {
     auto *tree = find<QTreeView>(u"previewFiles"_s);
-    QCOMPARE(tree->model()->rowCount(), 2);
+    QCOMPARE(tree->model()->rowCount(), 3);
     QTest::keyClicks(find<QLineEdit>(u"previewFilter"_s), u"schematic"_s);
-    QCOMPARE(tree->model()->rowCount(), 1);
+    QCOMPARE(tree->model()->rowCount(), 2); // Talos's and OpenTofu's
     QCOMPARE(m_page->file(), u"infrastructure/tazlab.castle.yaml"_s); // only the list is filtered
 }
 

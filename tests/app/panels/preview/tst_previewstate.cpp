@@ -179,7 +179,7 @@ void TestPreviewState::keepsTheTreeThroughChanges()
     const QAbstractItemModelTester tester(
         &model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setState(makePreviewState(m_input), Baseline::Disk);
-    QCOMPARE(model.rowCount(), 2);
+    QCOMPARE(model.rowCount(), 3);
     QCOMPARE(model.index(0, 0).data().toString(), u"infrastructure"_s);
     QVERIFY(model.indexOf(kWorker1).data(FileTreeModel::SecretRole).toBool());
     const QPersistentModelIndex worker1 = model.indexOf(kWorker1);

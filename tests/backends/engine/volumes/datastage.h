@@ -74,7 +74,13 @@ public:
     /// Null while there is none.
     [[nodiscard]] lab::TalosCluster *living()
     {
+        for (const auto &[vmid, runs] : universe.guests.machines()) {
+            if (runs->isApiServerUp() && runs->hardware().publicAddress) {
+                return runs->disk().cluster; // it has moved to a cloud
+            }
+        }
         lab::TalosMachine *machine = universe.guests.machine(400);
+
         return machine ? machine->disk().cluster : nullptr;
     }
 

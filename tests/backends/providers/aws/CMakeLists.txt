@@ -1,3 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 add_subdirectory(api)
+castello_add_test(tst_awslife LINK castello_test_castlestage)
+castello_add_test(tst_awsmove LINK castello_test_castlestage)
+castello_add_test(tst_awsrival LINK castello_test_castlestage)
+set_tests_properties(tst_awsrival PROPERTIES TIMEOUT 3600)

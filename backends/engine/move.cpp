@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/move.h"
+
+#include "backends/engine/observer.h"
+#include "backends/engine/site.h"
+#include "backends/engine/volumes/volumeobserver.h"
+#include "model/base/text.h"
+#include "model/plan/departure.h"
+#include "model/plan/volumesteps.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool runsAnywhere(const Cluster &cluster)
+{
+    return std::ranges::any_of(cluster.ownership.ours, &ObservedVm::isRunning);
+}
+
+/// Only a bucket is reached from both.
+bool carriesData(const Site &source, const Site &target)
+{
+    return source.castle.components.backups && target.castle.components.backups;
+}
+
+Result<void> requireOneCluster(const Cluster &source, const Cluster &target)
+{
+    if (runsAnywhere(source) && !target.ownership.ours.isEmpty()) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 and %2 both have machines, each with its own data; destroy the one that "
+                     "you do not need, and move again")
+                .arg(source.castle.name, target.castle.name));
+    }
+    return {};
+}
+
+/// Each that the source listed. An empty plan does not say so: a claim may have got a new volume,
+/// and the target may have been deployed without the list.
+Result<void> requireArrivedVolumes(const Site &source, const Cluster &target)
+{
+    const auto list = loadVolumeList(source);
+    if (!list) {
+        return std::unexpected(list.error());
+    }
+    const ObservedVolumes &seen = target.world.volumes;
+    for (const KeptVolume &kept : list->volumes) {
+        const LivingVolume *holder = seen.holderOf(kept.claim);
+        if (holder == nullptr || holder->volume != kept.volume || holder->isRestoring
+            || holder->isFaulted) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 "
+                         "and move again; or, if that data is not needed, destroy %3")
+                    .arg(target.castle.name, kept.claim, source.castle.name));
+        }
+    }
+    return {};
+}
+
+Result<void> emptyVolumeList(const Site &site)
+{
+    return loadVolumeList(site).and_then([&site](VolumeList list) {
+        return std::exchange(list.volumes, {}).isEmpty() ? Result<void>()
+                                                         : saveVolumeList(site, list);
+    });
+}
+
+Async<PlannedWorld> planLeaving(SitePointer source, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(planned, makePlan(source, Plan::Purpose::Destroy, stop));
+    if (isWithoutData) {
+        planned.plan = withoutData(planned.plan);
+    }
+    co_return planned;
+}
+
+} // namespace
+
+Async<void> checkMove(
+    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
+    CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
+    if (leaving.cluster->ownership.ours.isEmpty() && arriving.cluster->ownership.ours.isEmpty()) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("%1 has no machines, so there is nothing to move; a deploy makes %2")
+                .arg(source->castle.name, target->castle.name));
+    }
+    const ObservedVolumes &volumes = leaving.cluster->world.volumes;
+    const bool mayHaveData = source->castle.components.longhorn
+        && !leaving.cluster->ownership.ours.isEmpty()
+        && (volumes.cluster.isEmpty() || !volumes.living.isEmpty());
+    if (mayHaveData && !carriesData(*source, *target) && !isWithoutData) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("the volumes of %1 cannot move: that takes components.backups with an S3 "
+                     "bucket. Add it and deploy, or move with --without-data and lose them")
+                .arg(source->castle.name));
+    }
+    co_return requireUnprotected(source->castle, leaving.plan).and_then([&] {
+        return requireOneCluster(*leaving.cluster, *arriving.cluster);
+    });
+}
+
+Async<MoveStep> nextOfMove(
+    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
+    CASTELLO_CO_TRY(there, observe(target, {}, stop));
+    if (const auto one = requireOneCluster(*leaving.cluster, *there); !one) {
+        co_return std::unexpected(one.error());
+    }
+    // Also with machines that somebody switched off before any backup: that step then says what to
+    // do.
+    if (const Plan departure = departureOf(leaving.plan); !departure.isEmpty()) {
+        co_return MoveStep {MoveStage::Departure, PlannedWorld {departure, leaving.cluster}};
+    }
+    const bool takesList = carriesData(*source, *target) && !isWithoutData;
+    if (takesList && there->ownership.ours.isEmpty()) {
+        const auto handed = loadVolumeList(*source).and_then([&](const VolumeList &list) {
+            return list.cluster.isEmpty() ? Result<void>() : saveVolumeList(*target, list);
+        });
+        if (!handed) {
+            co_return std::unexpected(handed.error());
+        }
+    }
+    CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
+    if (!arriving.plan.isEmpty()) {
+        co_return MoveStep {MoveStage::Arrival, arriving};
+    }
+    if (const auto whole
+        = takesList ? requireArrivedVolumes(*source, *arriving.cluster) : Result<void>();
+        !whole) {
+        co_return std::unexpected(whole.error());
+    }
+    if (!leaving.plan.isEmpty()) {
+
+        co_return MoveStep {MoveStage::Clearing, leaving};
+    }
+    // Else a later deploy there would back up under the names of the target's volumes.
+    const auto emptied = takesList ? emptyVolumeList(*source) : Result<void>();
+    co_return emptied.transform([] { return MoveStep(); });
+}
+
+} // namespace castello

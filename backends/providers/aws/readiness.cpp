@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/aws/readiness.h"
+
+#include "backends/providers/aws/api/account.h"
+#include "backends/providers/aws/instancesteps.h"
+#include "model/base/text.h"
+#include "model/providers/aws/awslayout.h"
+#include "model/providers/aws/instancetypes.h"
+
+#include <QRegularExpression>
+
+namespace castello::aws {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Diagnostic obstacle(
+    const Tenancy &at, const QString &rule, const QString &summary, const QString &remedy)
+{
+    return {Severity::Error,
+        "preflight-"_L1 + rule,
+        "providers."_L1 + at.provider(),
+        {},
+        summary,
+        remedy,
+        {}};
+}
+
+/// Instances of other people count against it, too; then the launch says so.
+Async<void> checkQuota(
+    TenancyPointer at, QStringList newTypes, QList<Diagnostic> *findings, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(vms, lookAtVms(at, false, stop));
+    QStringList running = newTypes;
+    for (const ObservedVm &vm : std::as_const(vms)) {
+        running += vm.isRunning ? QStringList {vm.aws.instanceType} : QStringList();
+    }
+    QStringList names = running;
+    names.removeDuplicates();
+    CASTELLO_CO_TRY(types, instanceTypes(at->client, names, stop));
+    int needed = 0;
+    for (const InstanceType &type : std::as_const(types)) {
+        // Other families have quotas of their own. Source: EC2 user guide, "On-Demand Instance
+        // quotas".
+        static const QRegularExpression standard(u"\\A[acdhimrtz][0-9]"_s);
+        needed += type.name.contains(standard) ? type.vcpuCount * int(running.count(type.name)) : 0;
+    }
+    const auto quota
+        = co_await serviceQuota(at->client, u"ec2"_s, kStandardVcpuQuota, stop); // may be untold
+    if (quota && needed > *quota) {
+        findings->append(obstacle(*at,
+            u"quota"_s,
+            Text::tr("the castle needs %1 vCPUs, and the account may run %2 in %3")
+                .arg(needed)
+                .arg(*quota)
+                .arg(at->client.region()),
+            Text::tr("ask for more: aws service-quotas request-service-quota-increase --region %1 "
+                     "--service-code ec2 --quota-code %2 --desired-value %3")
+                .arg(at->client.region(), kStandardVcpuQuota, QString::number(needed))));
+    }
+    co_return {};
+}
+
+} // namespace
+
+Async<QList<Diagnostic>> checkReadiness(
+    TenancyPointer at, QList<Machine> created, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(caller, callerIdentity(at->client, stop));
+    QList<Diagnostic> findings {obstacle(*at,
+        u"account"_s,
+        Text::tr("the machines are made in the AWS account %1, as %2")
+            .arg(caller.account, caller.arn),
+        {})};
+
+    if (const auto skew = std::chrono::abs(at->client.clockSkew()); skew.count() > 0) {
+        findings.append(obstacle(*at,
+            u"clock"_s,
+            Text::tr(
+                "this computer's clock is %1 seconds off AWS's, and certificates are made by it")
+                .arg(skew.count()),
+            Text::tr("set the clock")));
+    }
+    for (Diagnostic &finding : findings) {
+        finding.severity = Severity::Warning;
+    }
+    QStringList types;
+
+    QList<Offering> needed;
+    for (const Machine &machine : std::as_const(created)) {
+        types.append(instanceTypeOf(awsOf(at->castle), machine));
+        if (const Offering wish {types.last(), at->client.region() + machine.host.host};
+            !needed.contains(wish)) {
+            needed.append(wish);
+        }
+    }
+    CASTELLO_CO_TRY(offered, offerings(at->client, types, stop));
+    for (const Offering &wish : std::as_const(needed)) {
+        if (!offered.contains(wish)) {
+            findings.append(obstacle(*at,
+                u"instance-type"_s,
+                Text::tr("%1 has no instances of type %2").arg(wish.zone, wish.instanceType),
+                Text::tr(
+                    "name other zones for the provider, or another instanceType for the group")));
+        }
+    }
+    if (hasErrors(findings)) {
+        co_return findings;
+    }
+    for (const Offering &wish : std::as_const(needed)) {
+        const auto image = co_await talosImageFor(at, wish.instanceType, stop);
+        if (!image && image.error().code != ErrorCode::NotFound) {
+            co_return std::unexpected(image.error());
+        }
+        if (!image) {
+            findings.append(obstacle(*at, u"image"_s, image.error().message, {}));
+            break;
+        }
+    }
+    CASTELLO_CO_CHECK(checkQuota(at, types, &findings, stop));
+    co_return findings;
+}
+
+} // namespace castello::aws

@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
+#include "model/plan/providerplanner.h"
+#include "model/providers/aws/awslayout.h"
+#include "model/providers/aws/awsparts.h"
+#include "model/providers/aws/instancetypes.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using namespace std::chrono_literals;
+
+bool hasResource(const PlanDraft &draft, const QString &provider, const QString &resource)
+{
+    return draft.world.resources.value(provider).contains(resource);
+}
+
+Step awsResourceStep(StepKind kind, const QString &provider, const QString &resource)
+{
+    Step step = makeStep(kind, resource);
+    step.id = stepId(kind, QString(resource).replace(u' ', u'-').toLower());
+    step.host = HostRef {provider, {}};
+    step.locks = {resource};
+    step.expected = kind == StepKind::DeleteResource && resource == kAwsNetwork ? 200s : 30s;
+    step.deadline = 30min;
+    return step;
+}
+
+/// What no living instance can become.
+Result<void> requireChangeable(const Castle &castle, const Machine &machine, const ObservedVm &vm)
+{
+    const QString type = instanceTypeOf(awsOf(castle), machine);
+    const QList<Mebibytes> asked = volumeSizesOf(machine);
+    QList<Mebibytes> found = vm.disks.values(); // /dev/sdf and on, then the root volume
+    if (!found.isEmpty()) {
+        found.prepend(found.takeLast());
+    }
+    const bool lacksRoom = !found.isEmpty()
+        && (found.size() < asked.size()
+            || !std::ranges::equal(asked, found.first(asked.size()), std::less_equal()));
+    if (lacksRoom || architectureOf(type) != architectureOf(vm.aws.instanceType)) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 lives with smaller or fewer disks, or another architecture, than the "
+                     "castle says, and Castello changes neither at AWS. Write the old values "
+                     "again; add a group with the new ones, then take the old one out")
+                .arg(machine.name));
+    }
+    return {};
+}
+
+class AwsPlanner : public ProviderPlanner
+{
+public:
+    [[nodiscard]] Result<void> place(PlanDraft &draft, const QString &provider) const override
+    {
+        const QStringList zones = zonesOf(draft.castle);
+        QStringList living
+            = draft.world.resources.value(provider).filter(kSubnetIn).replaceInStrings(
+                kSubnetIn, QString());
+        living.sort();
+        const bool isBegun = hasResource(draft, provider, kPartOf + kAwsBalancer);
+        if (isBegun ? living != zones : std::ranges::any_of(living, [&zones](const QString &zone) {
+                return !zones.contains(zone);
+            })) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("the castle lives in the zones %1, and its VPC cannot get others; write "
+                         "those again, or destroy it first")
+                    .arg(living.join(", "_L1)));
+        }
+        if (!isBegun && !draft.ownership.ours.isEmpty()) {
+            return failure(ErrorCode::Conflict,
+                Text::tr(
+                    "the load balancer is gone, by whose name the machines know their cluster; "
+                    "destroy it with --without-data and deploy it anew, from its last backups"));
+        }
+        for (const Machine &machine : std::as_const(draft.wanted)) {
+            const ObservedVm *vm = draft.lastingVm(machine.id);
+            if (auto may
+                = vm == nullptr ? Result<void>() : requireChangeable(draft.castle, machine, *vm);
+                !may) {
+                return may;
+            }
+        }
+        return {};
+    }
+
+    void addPreparation(PlanDraft &draft, const QString &provider) const override
+    {
+        // Nothing costs money before the secrets are safe.
+        QList<StepId> after {stepId(StepKind::EnsureSecrets, draft.castle.name)};
+        for (const auto resource : {kAwsNetwork, kAwsFirewall, kAwsBalancer}) {
+            if (!hasResource(draft, provider, resource)) {
+                after = {draft.add(
+                    awsResourceStep(StepKind::CreateResource, provider, resource), after)};
+            }
+        }
+    }
+
+    void addCreation(PlanDraft &,
+        StepChain &chain,
+        const Machine &machine,
+        const QList<StepId> &after) const override
+    {
+        chain.then(StepKind::CreateVm, after + preparationOf(machine.host.provider));
+    }
+
+    void addFinish(PlanDraft &draft, StepChain &chain, const Machine &machine) const override
+    {
+        const VmRef place = draft.places.value(machine.id);
+        if (!balancedPortsOf(draft.castle, machine).isEmpty()
+            && !hasResource(draft, place.host.provider, place.id)) {
+            Step step = chain.make(StepKind::CreateResource);
+            step.subject = "target "_L1 + machine.name;
+            chain.then(step, preparationOf(place.host.provider));
+        }
+    }
+
+    [[nodiscard]] QList<AttributeChange> attributesOf(
+        const PlanDraft &draft, const Machine &machine) const override
+    {
+        const AwsSettings settings = awsOf(draft.castle);
+        QList<AttributeChange> attributes {{u"zone"_s, {}, settings.region + machine.host.host},
+            {u"instanceType"_s, {}, instanceTypeOf(settings, machine)}};
+        if (const auto address = privateAddressOf(draft.castle, machine)) {
+            attributes.append({u"address"_s, {}, address->toString()});
+        }
+        const QList<Mebibytes> sizes = volumeSizesOf(machine);
+        const QStringList names = machine.dataDisks.keys();
+        for (qsizetype i = 0; i < sizes.size(); ++i) {
+            attributes.append({i == 0 ? u"systemDisk"_s : "dataDisks."_L1 + names.at(i - 1),
+                {},
+                sizes.at(i).toString()});
+        }
+        return attributes;
+    }
+
+    [[nodiscard]] QList<AttributeChange> driftOf(
+        const Machine &machine, const ObservedVm &vm) const override
+    {
+        // Another architecture is refused by place().
+        const QString type = instanceTypeOf(
+            {.region = {}, .architecture = architectureOf(vm.aws.instanceType)}, machine);
+        if (type == vm.aws.instanceType) {
+            return {};
+        }
+        return {{u"instanceType"_s, vm.aws.instanceType, type}};
+    }
+
+    void addNotes(PlanDraft &draft, const QString &) const override
+    {
+        if (draft.plan.hasChanges()) {
+            draft.plan.notes.append(
+                Text::tr("at AWS the castle costs %1").arg(costOf(draft.castle).toText()));
+        }
+    }
+
+    void addEnd(PlanDraft &draft, const QString &provider, const QList<StepId> &gone) const override
+    {
+        QList<StepId> after = gone;
+        for (const auto resource : {kAwsBalancer, kAwsNetwork}) {
+            if (hasResource(draft, provider, kPartOf + resource)) {
+                after << draft.add(
+                    awsResourceStep(StepKind::DeleteResource, provider, resource), after);
+            }
+        }
+    }
+
+private:
+    static QList<StepId> preparationOf(const QString &provider)
+    {
+        QList<StepId> steps;
+        for (const auto resource : {kAwsNetwork, kAwsFirewall, kAwsBalancer}) {
+            steps.append(awsResourceStep(StepKind::CreateResource, provider, resource).id);
+        }
+        return steps;
+    }
+};
+
+} // namespace
+
+const ProviderPlanner &awsPlanner()
+{
+    static const AwsPlanner planner;
+    return planner;
+}
+
+} // namespace castello

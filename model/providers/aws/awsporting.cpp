@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
+#include "model/castle/groupnetworks.h"
+#include "model/providers/aws/awslayout.h"
+#include "model/providers/aws/awsparts.h"
+#include "model/providers/aws/instancetypes.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// That on which the cluster talks.
+QString mainNetworkOf(const Castle &castle)
+{
+    const auto leaders = std::ranges::find(castle.groups, MachineRole::ControlPlane, &Group::role);
+    return leaders == castle.groups.cend() ? castle.networks.keys().value(0)
+                                           : networksOf(castle, *leaders).value(0);
+}
+
+void adaptToAws(Castle &replica)
+{
+    const QString key = replica.providers.firstKey();
+    const QString main = mainNetworkOf(replica);
+    replica.networks.removeIf(
+        [&main](const auto &entry) { return entry.key() != main; }); // Talos has one card there
+    for (Network &network : replica.networks) {
+        network = {network.cidr,
+            network.cidr.network().advanced(1),
+            {},
+            {},
+            {network.cidr.network().advanced(2)},
+            {},
+            {},
+            {},
+            {}};
+    }
+    QStringList zones = zonesOf(replica);
+    zones = zones.isEmpty() ? QStringList {AwsSettings::kind()->usualHost} : zones;
+    for (Group &group : replica.groups) {
+        group.addresses.removeIf([&main](const auto &entry) { return entry.key() != main; });
+        for (const QString &zone : group.hosts.isEmpty() ? zones : QStringList()) {
+            group.hosts.append({key, zone});
+        }
+    }
+    replica.cluster.endpoint = {.vip = {},
+        .address = {},
+        .dns = {},
+        .loadBalancer = u"balancer-of-aws.invalid"_s}; // until it is there
+    replica.components.metallb.reset(); // EC2 carries no ARP
+    if (replica.components.traefik) {
+        replica.components.traefik->address.reset();
+    }
+}
+
+void addMachineRows(const Castle &replica, QList<PortRow> &rows)
+{
+    QMap<QString, QStringList> types; // by group
+    for (const Machine &machine : machinesOf(replica)) {
+        const QString name = instanceTypeOf(awsOf(replica), machine);
+        const auto type = knownType(name);
+        types[machine.groupKey].append(type ? Text::tr("%1 (%2 vCPUs, %3)")
+                                                  .arg(name)
+                                                  .arg(type->cores)
+                                                  .arg(type->memory.toString())
+                                            : name);
+    }
+    for (auto &&[group, names] : types.asKeyValueRange()) {
+        const qsizetype count = names.size();
+        names.removeDuplicates();
+        rows.append({PortRow::Fate::Changed,
+            "groups."_L1 + group,
+            u"%1 × %2"_s.arg(count).arg(names.join(", "_L1))});
+    }
+    rows.append({PortRow::Fate::Changed,
+        u"systemDisk, dataDisks"_s,
+        Text::tr(
+            "encrypted gp3 volumes, the system disk of %1 at least; they go with their instance")
+            .arg(kSmallestRootVolume.toString())});
+    rows.append({PortRow::Fate::Changed,
+        u"versions.talos"_s,
+        replica.components.longhorn ? Text::tr("Talos's official AMI; each new machine installs "
+                                               "Longhorn's extensions and reboots once")
+                                    : Text::tr("Talos's official AMI")});
+    if (awsOf(replica).architecture == Architecture::Arm64) {
+        rows.append({PortRow::Fate::Manual,
+            u"apps, charts"_s,
+            Text::tr("every image must be built for arm64")});
+    }
+}
+
+void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> &rows)
+{
+    using enum PortRow::Fate;
+    const QString vpc = vpcOf(replica).toString();
+    const bool isOneZone = zonesOf(replica).size() == 1;
+    rows.append({isOneZone ? Same : Changed,
+        u"networks, addresses"_s,
+        isOneZone
+            ? Text::tr("a VPC %1 in one zone, where each machine has its address, and a public one")
+                  .arg(vpc)
+            : Text::tr("a VPC %1 with a subnet in each zone; AWS gives the addresses").arg(vpc)});
+    rows.append({Changed,
+        u"dns, ntp, mtu, vlan, ipv6"_s,
+        Text::tr("the VPC's own name and time servers; IPv4 only")});
+    for (const QString &key : origin.networks.keys()) {
+        if (!replica.networks.contains(key)) {
+            rows.append({Changed,
+                "networks."_L1 + key,
+                Text::tr("left out: a machine has one card there")});
+        }
+    }
+    rows.append({Changed, u"cluster.endpoint"_s, Text::tr("the name of a network load balancer")});
+    if (origin.components.metallb) {
+        rows.append({Changed,
+            u"components.metallb"_s,
+            Text::tr(
+                "left out: Services of type LoadBalancer, but for the ingress, stay pending")});
+    }
+    if (origin.components.traefik) {
+        rows.append({Changed,
+            u"components.traefik"_s,
+            Text::tr("ports 80 and 443 of that balancer, open to the internet; applications see "
+                     "its address, not the visitor's")});
+        rows.append({Manual,
+            u"apps.*.host"_s,
+            Text::tr("lead home until you point them at the balancer, by CNAME")});
+    }
+    if (awsOf(replica).access.isEmpty()) {
+        rows.append({Manual,
+            u"providers.%1.access"_s.arg(replica.providers.firstKey()),
+            Text::tr("the APIs of Talos and Kubernetes are open to the internet, behind "
+                     "certificates; name your networks to narrow that")});
+    }
+}
+
+PortReport reportOnAws(const Castle &origin, const Castle &replica)
+{
+    const AwsCost cost = costOf(replica);
+    PortReport report {{}, cost.dollarsPerHour, cost.toText()};
+    addMachineRows(replica, report.rows);
+    addNetworkRows(origin, replica, report.rows);
+    return report;
+}
+
+} // namespace
+
+const Porting &awsPorting()
+{
+    static constexpr Porting kPorting {
+        [] {
+            return ProviderSettings(AwsSettings {.region = u"eu-central-1"_s, .hosts = {u"a"_s}});
+        },
+        adaptToAws,
+        reportOnAws};
+    return kPorting;
+}
+
+} // namespace castello

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/labend.h"
+#include "tests/support/sample.h"
+#include "tests/support/says.h"
+#include "tests/support/windowstage.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+#include <QTextBrowser>
+
+using namespace castello;
+using namespace castello::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr auto kLong = 240'000;
+
+QByteArray sampleWith(const QByteArray &cloud)
+{
+    return sampleCastleText().replace("\nproviders:\n", "\nproviders:\n  cloud: " + cloud + '\n');
+}
+
+void choose(const WindowStage &stage, const QString &place)
+{
+    auto *selector = stage.window->findChild<QComboBox *>(u"placeSelector"_s);
+    QVERIFY(selector->findText(place) >= 0);
+    selector->setCurrentText(place);
+    Q_EMIT selector->activated(selector->currentIndex());
+}
+
+} // namespace
+
+class TestCloudWindow : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void reportsAndThenDeploysAReplica()
+    {
+        const WindowStage stage;
+        qputenv("XDG_RUNTIME_DIR", stage.home.path().toUtf8());
+        const auto end = qScopeGuard(endLab);
+        QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
+        Workspace &workspace = *stage.window->workspace();
+        workspace.run.setSpeed(200);
+        choose(stage, u"Lab as cloud"_s);
+        stage.window->actionRegistry()->action(u"run.deploy"_s)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(stage.window->findChild<QPushButton *>(u"portContinue"_s), kLong);
+        CASTELLO_SAYS(stage.window->findChild<QTextBrowser *>(u"portRows"_s)->toPlainText(),
+            u"3 × t3.xlarge");
+        CASTELLO_SAYS(stage.window->findChild<QLabel *>(u"portCost"_s)->text(), u"an hour");
+        stage.window->findChild<QPushButton *>(u"portContinue"_s)->click();
+        QSignalSpy ended(&workspace.run, &RunController::runEnded);
+        stage.window->findChild<QPushButton *>(u"consentGo"_s)->click();
+        QVERIFY(ended.wait(kLong));
+        QVERIFY(workspace.live.isPlanCurrent() && workspace.live.plan()->isEmpty());
+        QCOMPARE(workspace.live.world()->ownership.ours.size(), 6);
+        QCOMPARE(workspace.live.world()->ownership.ours.first().host.provider, u"cloud"_s);
+
+        choose(stage, u"Lab (rehearsal)"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(workspace.live.world(), kLong);
+        QVERIFY(workspace.live.world()->ownership.ours.isEmpty());
+    }
+
+    void theMachinesAtHomeDoNotStandInForACloudThatIsGone()
+    {
+        const WindowStage stage;
+        QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
+        choose(stage, u"cloud"_s);
+        const RunController &run = stage.window->workspace()->run;
+        QCOMPARE(run.place(), Place::Providers);
+        QCOMPARE(run.castle().name, u"tazlab-cloud"_s);
+        QVERIFY(stage.window->workspace()->session.open(
+            sourcePath(u"resources/samples/tazlab.castle.yaml"_s)));
+        QCOMPARE(run.place(), Place::Lab);
+        QVERIFY(!stage.window->actionRegistry()->action(u"castle.port"_s)->isEnabled());
+    }
+};
+
+QTEST_MAIN(TestCloudWindow)
+#include "tst_cloudwindow.moc"
