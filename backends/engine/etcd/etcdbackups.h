@@ -4,6 +4,9 @@
 
 #include "backends/engine/sitepointer.h"
 
+#include <QDateTime>
+#include <QUuid>
+
 /// The copies of etcd that lie beside a castle: `backups/etcd/NAME-20261223T064500Z.snapshot.age`,
 /// which its operators open, and what it is in a `.json` of the same name. Not in Git: they are
 /// long and many.
