@@ -18,6 +18,7 @@ qt_add_qml_module(castello_canvas
         models/canvasviewmodel.h models/canvasviewmodel.cpp
         models/canvasviewport.h models/canvasviewport.cpp
         painting/capacitybar.h
+        painting/dotgrid.h painting/dotgrid.cpp
         painting/edgecurve.cpp
         painting/edges.h painting/edges.cpp
         painting/farview.h painting/farview.cpp

@@ -9,12 +9,6 @@
 
 namespace castello {
 
-namespace {
-
-constexpr double kDotSize = 2; ///< of the grid
-
-} // namespace
-
 Ink::Ink(QQuickItem *parent)
     : QQuickPaintedItem(parent)
 {
@@ -169,38 +163,6 @@ void Hatching::paint(QPainter *painter)
     painter->setClipRect(QRectF(0, 0, width(), height()));
     for (double x = -height(); x < width() + height(); x += kStep) {
         painter->drawLine(QPointF(x, height()), QPointF(x + height(), 0));
-    }
-}
-
-void DotGrid::setSpacing(double spacing)
-{
-    if (spacing != m_spacing) {
-        m_spacing = spacing;
-        update();
-        Q_EMIT spacingChanged();
-    }
-}
-
-void DotGrid::paint(QPainter *painter)
-{
-    // Drawn once and stamped: a thousand round points cost more than the rest of the first frame.
-    const QTransform toPicture = painter->worldTransform();
-    const double ratio = painter->device()->devicePixelRatioF();
-    const double size = kDotSize * toPicture.m11();
-    QPixmap dot(QSizeF(size * ratio, size * ratio).toSize().expandedTo({1, 1}));
-    dot.setDevicePixelRatio(ratio);
-    dot.fill(Qt::transparent);
-    QPainter stamp(&dot);
-    stamp.setRenderHint(QPainter::Antialiasing);
-    stamp.setPen(Qt::NoPen);
-    stamp.setBrush(color());
-    stamp.drawEllipse(QRectF({}, dot.deviceIndependentSize()));
-    stamp.end();
-    painter->resetTransform();
-    for (double y = (m_spacing - kDotSize) / 2; y < height(); y += m_spacing) {
-        for (double x = (m_spacing - kDotSize) / 2; x < width(); x += m_spacing) {
-            painter->drawPixmap(toPicture.map(QPointF(x, y)).toPoint(), dot);
-        }
     }
 }
 

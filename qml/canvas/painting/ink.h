@@ -130,23 +130,4 @@ public:
     void paint(QPainter *painter) override;
 };
 
-/// The dots that things land on, `spacing` pixels apart.
-class DotGrid : public Ink
-{
-    Q_OBJECT
-    QML_ELEMENT
-    Q_PROPERTY(double spacing READ spacing WRITE setSpacing NOTIFY spacingChanged)
-public:
-    using Ink::Ink;
-    [[nodiscard]] double spacing() const { return m_spacing; }
-    void setSpacing(double spacing);
-    void paint(QPainter *painter) override;
-
-Q_SIGNALS:
-    void spacingChanged();
-
-private:
-    double m_spacing = 20;
-};
-
 } // namespace castello
