@@ -3,6 +3,7 @@
 """The export without OpenTofu, and what the lab owes its providers."""
 
 import sys
+import shutil
 import unittest
 import urllib.error
 
@@ -34,6 +35,13 @@ class ExportTofu(SampleCase):
         self.assertIn("ENC[", (self.bench.folder / "tofu/talos/secrets.sops.yaml").read_text())
         self.bench.run("import", "tofu", "--out", "back.castle.yaml")
         self.assertIn("vmids: 420-499", (self.bench.folder / "back.castle.yaml").read_text())
+
+    def test_1_writes_a_project_that_reads_back_without_its_comments(self):
+        copy = shutil.copytree(self.bench.folder / "tofu", self.bench.folder / "bare")
+        variables = copy / "castle.auto.tfvars"
+        variables.write_text("".join(line for line in variables.read_text().splitlines(True) if not line.startswith("#")))
+        self.bench.run("import", "bare", "--out", "bare.castle.yaml")
+        self.assertIn("vmids: 420-499", (self.bench.folder / "bare.castle.yaml").read_text())
 
     def test_2_leaves_what_somebody_changed(self):
         variables = self.bench.folder / "tofu/castle.auto.tfvars"

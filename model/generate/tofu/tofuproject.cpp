@@ -222,7 +222,8 @@ Result<QList<GeneratedFile>> generateTofu(const TofuInput &input)
         {u".gitignore"_s, tofuText(u"gitignore"_s)},
         {u"README.md"_s, tofuReadme(castle)},
         {kTofuVariablesFile,
-            QByteArray(kTofuVariablesHead.data()) + '\n' + hclVariables(project.variables)},
+            "# A castle of Castello. variables.tf says what each value is for.\n\n"
+                + hclVariables(project.variables)},
     };
     if (!makers.entries().isEmpty()) {
         project.files.append({u"takeover.auto.tfvars"_s,

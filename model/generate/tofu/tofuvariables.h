@@ -13,9 +13,6 @@ namespace castello {
 /// `metadata` as `castle`, and `providers` by their types.
 
 inline constexpr QLatin1StringView kTofuVariablesFile {"castle.auto.tfvars"};
-/// Its first line, by which it is known.
-inline constexpr QLatin1StringView kTofuVariablesHead {
-    "# A castle of Castello. variables.tf says what each value is for.\n"};
 
 /// What a castle says and the variables do not. The project's README has these rows.
 struct TofuOmission

@@ -9,6 +9,7 @@
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 namespace castello {
 
@@ -61,8 +62,12 @@ void addLeaves(const YamlValue &value, const QString &path, QMap<QString, QStrin
 
 bool isOwnTofuVariables(const QString &name, const QByteArray &text)
 {
-    return name.section(u'/', -1) == kTofuVariablesFile
-        && text.startsWith(kTofuVariablesHead.chopped(1));
+    const auto sets = [&text](const QString &variable) {
+        const QRegularExpression line(u"^\\x{FEFF}?\\s*%1\\s*="_s.arg(variable),
+            QRegularExpression::MultilineOption | QRegularExpression::UseUnicodePropertiesOption);
+        return QString::fromUtf8(text).contains(line);
+    };
+    return name.section(u'/', -1) == kTofuVariablesFile && sets(u"castle"_s) && sets(u"groups"_s);
 }
 
 Result<YamlValue> readTofuVariables(const QString &name, const QByteArray &text)
