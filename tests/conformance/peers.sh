@@ -71,7 +71,7 @@ conformance_here() {
     build_here dev
     cd "$source_dir" || exit
     export PATH=$cache_dir/bin:$cache_dir/peers/bin:$cache_dir/tofu/bin:$PATH CASTELLO_CONFORMANCE=1
-        [ "${1:-}" = tofu ] || install_moto
+    [ "${1:-}" = tofu ] || install_moto
     if [ "${1:-}" = aws ]; then
         CASTELLO_INTERLEAVINGS=10000 ctest --preset dev --parallel "$jobs" -R '^tst_(moto|motolife|awsrival)$' "${@:2}"
         return

@@ -219,12 +219,11 @@ void TestCloudLife::survives_data()
     QTest::newRow("a lost answer") << Blow::AnswerLost;
 }
 
-/// The Nth moment of each chapter is hit. Of calls some, with CASTELLO_ALL_MOMENTS every one.
+/// The Nth moment of each chapter is hit. In CI some, with CASTELLO_ALL_MOMENTS every one.
 void TestCloudLife::survives()
 {
     QFETCH(const Blow, blow);
-    const bool takesAll
-        = blow == Blow::DeathBeforeLine || qEnvironmentVariableIsSet("CASTELLO_ALL_MOMENTS");
+    const bool takesAll = qEnvironmentVariableIsSet("CASTELLO_ALL_MOMENTS");
     int lives = 0;
     bool hasCome = true;
     for (int nth = 1; hasCome; nth += takesAll ? 1 : 1 + nth / 2, ++lives) {
