@@ -545,6 +545,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>an AWS access key</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::CodePrompt</name>
@@ -12941,7 +12945,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints what kubectl needs.</source>
+        <source>Done: all machines are ready (%1). “castello kubeconfig FILE” prints what kubectl needs.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13618,10 +13622,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>AWS has no such machine free in this zone; choose another zone or instance type, or try again later.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>A quota of this AWS account in %1 is used up; ask for more under Service Quotas in the AWS console, or remove what is not needed.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13789,10 +13789,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 lives with smaller or fewer disks, or another architecture, than the castle says, and Castello changes neither at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the castle lives in the zones %1, and its VPC cannot get others; write those again, or destroy it first</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13862,10 +13858,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>“%1” is no region; write one like eu-central-1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write up to %1 zones by their letters: [a, b, c]</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14220,10 +14212,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a move goes between a cloud and the castle&apos;s other providers; name where it lives now with --provider</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>1 of 3: back up %1, and switch its machines off</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14268,10 +14256,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Destroy that cluster first, or delete %3 to begin empty</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the castle lives at %1 together, and a command works on all of it; leave --provider out</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14281,6 +14265,62 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has smaller or fewer disks than the castle says, and Castello changes none at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is an %2 instance, and cannot become a %3. Write the old architecture again; add a group with that instanceType, then take the old one out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the APIs of Talos and Kubernetes will be open to the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the APIs of Talos and Kubernetes will be open to %1 only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has too little memory for Talos; take a larger instance type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS sees your public address, so private networks alone would lock you out; add that address, like 203.0.113.7/32</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Delete %3; then a deploy begins empty, and a move brings the data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS has no such machine free in this zone; try again later, or choose another instance type.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a move goes between a cloud and the castle&apos;s other providers; --provider says where it lives now, and is “lab” for a rehearsal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>1 of 3: switch the machines of %1 off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>2 of 3: deploy %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 had other volumes for %2. They are taken off its list and not restored; their backups stay in the bucket.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is switched off and has its data. To give up the move: %2, then %3.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -547,6 +547,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced.</source>
         <translation>I file di castello finiscono in Git. Tieni i segreti nell&apos;archivio delle chiavi e indica qui il nome della voce. Un segreto finito in un commit va sostituito.</translation>
     </message>
+    <message>
+        <source>an AWS access key</source>
+        <translation>una chiave di accesso AWS</translation>
+    </message>
 </context>
 <context>
     <name>castello::CodePrompt</name>
@@ -9993,8 +9997,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>rimasto: %1</translation>
     </message>
     <message>
-        <source>Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints what kubectl needs.</source>
-        <translation>Fatto: tutte le macchine sono pronte (%1). “castello kubeconfig FILE%2” stampa ciò che serve a kubectl.</translation>
+        <source>Done: all machines are ready (%1). “castello kubeconfig FILE” prints what kubectl needs.</source>
+        <translation>Fatto: tutte le macchine sono pronte (%1). “castello kubeconfig FILE” stampa ciò che serve a kubectl.</translation>
     </message>
     <message>
         <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
@@ -13635,10 +13639,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>AWS ha avuto un errore durante %1; va verificato se l’operazione è stata eseguita.</translation>
     </message>
     <message>
-        <source>AWS has no such machine free in this zone; choose another zone or instance type, or try again later.</source>
-        <translation>AWS non ha una macchina di questo tipo libera in questa zona; scegli un’altra zona o un altro tipo di istanza, oppure riprova più tardi.</translation>
-    </message>
-    <message>
         <source>A quota of this AWS account in %1 is used up; ask for more under Service Quotas in the AWS console, or remove what is not needed.</source>
         <translation>Una quota di questo account AWS in %1 è esaurita; chiedine un aumento in Service Quotas nella console di AWS, oppure rimuovi ciò che non serve.</translation>
     </message>
@@ -13806,10 +13806,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>ID dell’istanza</translation>
     </message>
     <message>
-        <source>%1 lives with smaller or fewer disks, or another architecture, than the castle says, and Castello changes neither at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
-        <translation>%1 ha dischi più piccoli o meno numerosi, o un’altra architettura, rispetto al castello, e su AWS Castello non cambia né gli uni né l’altra. Riscrivi i vecchi valori; aggiungi un gruppo con quelli nuovi, poi togli il vecchio</translation>
-    </message>
-    <message>
         <source>the castle lives in the zones %1, and its VPC cannot get others; write those again, or destroy it first</source>
         <translation>il castello si trova nelle zone %1, e la sua VPC non può averne altre; riscrivi quelle, oppure prima distruggilo</translation>
     </message>
@@ -13880,10 +13876,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>“%1” is no region; write one like eu-central-1</source>
         <translation>“%1” non è una regione; scrivine una come eu-central-1</translation>
-    </message>
-    <message>
-        <source>Write up to %1 zones by their letters: [a, b, c]</source>
-        <translation>Scrivi fino a %1 zone con le loro lettere: [a, b, c]</translation>
     </message>
     <message>
         <source>The VPC cannot be %1; take an IPv4 network from /16 to /%2</source>
@@ -14241,10 +14233,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>il castello non ha un cloud “%1”; aggiungi ai suoi provider: %1: {type: aws, region: eu-central-1}</translation>
     </message>
     <message>
-        <source>a move goes between a cloud and the castle&apos;s other providers; name where it lives now with --provider</source>
-        <translation>uno spostamento avviene tra un cloud e gli altri provider del castello; indica dove si trova ora con --provider</translation>
-    </message>
-    <message>
         <source>1 of 3: back up %1, and switch its machines off</source>
         <translation>1 di 3: fare il backup di %1 e spegnere le sue macchine</translation>
     </message>
@@ -14289,16 +14277,68 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 non ha i dati di %2, quindi ciò che resta di %3 non viene toccato. Distruggi %1 e ripeti lo spostamento; oppure, se quei dati non servono, distruggi %3</translation>
     </message>
     <message>
-        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Destroy that cluster first, or delete %3 to begin empty</source>
-        <translation>il volume di %1 è in uso in un altro cluster di questo castello, come dice %2, e due cluster ne mescolerebbero i backup. Distruggi prima quel cluster, oppure elimina %3 per partire da volumi vuoti</translation>
-    </message>
-    <message>
         <source>the castle lives at %1 together, and a command works on all of it; leave --provider out</source>
         <translation>il castello è distribuito su %1, e un comando agisce su tutto; ometti --provider</translation>
     </message>
     <message>
         <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
         <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni sono sane su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
+    </message>
+    <message>
+        <source>%1 has smaller or fewer disks than the castle says, and Castello changes none at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
+        <translation>%1 ha dischi più piccoli o meno numerosi di quanto dice il castello, e su AWS Castello non li cambia. Riscrivi i vecchi valori; aggiungi un gruppo con quelli nuovi, poi togli il vecchio</translation>
+    </message>
+    <message>
+        <source>%1 is an %2 instance, and cannot become a %3. Write the old architecture again; add a group with that instanceType, then take the old one out</source>
+        <translation>%1 è un’istanza %2 e non può diventare una %3. Riscrivi la vecchia architettura; aggiungi un gruppo con quell’instanceType, poi togli il vecchio</translation>
+    </message>
+    <message>
+        <source>the APIs of Talos and Kubernetes will be open to the internet</source>
+        <translation>le API di Talos e Kubernetes saranno aperte a internet</translation>
+    </message>
+    <message>
+        <source>the APIs of Talos and Kubernetes will be open to %1 only</source>
+        <translation>le API di Talos e Kubernetes saranno aperte solo a %1</translation>
+    </message>
+    <message>
+        <source>Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
+        <translation>Scrivi fino a %1 zone con le loro lettere: [a, b, c] in zones, [%2/a] negli hosts di un gruppo</translation>
+    </message>
+    <message>
+        <source>%1 has too little memory for Talos; take a larger instance type</source>
+        <translation>%1 ha troppo poca memoria per Talos; scegli un tipo di istanza più grande</translation>
+    </message>
+    <message>
+        <source>AWS sees your public address, so private networks alone would lock you out; add that address, like 203.0.113.7/32</source>
+        <translation>AWS vede il tuo indirizzo pubblico, quindi con sole reti private resteresti chiuso fuori; aggiungi quell’indirizzo, ad esempio 203.0.113.7/32</translation>
+    </message>
+    <message>
+        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Delete %3; then a deploy begins empty, and a move brings the data</source>
+        <translation>il volume di %1 è in uso in un altro cluster di questo castello, come dice %2, e due cluster ne mescolerebbero i backup. Elimina %3; così un deploy parte da volumi vuoti e uno spostamento porta i dati</translation>
+    </message>
+    <message>
+        <source>AWS has no such machine free in this zone; try again later, or choose another instance type.</source>
+        <translation>AWS non ha una macchina di questo tipo libera in questa zona; riprova più tardi, oppure scegli un altro tipo di istanza.</translation>
+    </message>
+    <message>
+        <source>a move goes between a cloud and the castle&apos;s other providers; --provider says where it lives now, and is “lab” for a rehearsal</source>
+        <translation>uno spostamento avviene tra un cloud e gli altri provider del castello; --provider indica dove si trova ora, ed è “lab” per una prova</translation>
+    </message>
+    <message>
+        <source>1 of 3: switch the machines of %1 off</source>
+        <translation>1 di 3: spegnere le macchine di %1</translation>
+    </message>
+    <message>
+        <source>2 of 3: deploy %1</source>
+        <translation>2 di 3: fare il deploy di %1</translation>
+    </message>
+    <message>
+        <source>%1 had other volumes for %2. They are taken off its list and not restored; their backups stay in the bucket.</source>
+        <translation>%1 aveva altri volumi per %2. Vengono tolti dal suo elenco e non ripristinati; i loro backup restano nel bucket.</translation>
+    </message>
+    <message>
+        <source>%1 is switched off and has its data. To give up the move: %2, then %3.</source>
+        <translation>%1 è spento e ha i suoi dati. Per rinunciare allo spostamento: %2, poi %3.</translation>
     </message>
 </context>
 <context>

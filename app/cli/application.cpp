@@ -9,6 +9,7 @@
 #include "app/startup.h"
 #include "backends/http/tlskeys.h"
 #include "backends/secrets/processsecurity.h"
+#include "model/text/suggestions.h"
 
 #include <QCoreApplication>
 #include <QTimer>
@@ -146,9 +147,8 @@ int runApplication(int argc, char **argv)
     if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
         return Console(false).fail(ready.error());
     }
-    const bool namesLab = arguments->isLab() && !arguments->provider.isEmpty();
     const Console console(
-        arguments->isJson, namesLab ? u"lab/"_s + arguments->provider : arguments->provider);
+        arguments->isJson, providerArgument(arguments->isLab(), arguments->provider));
     const Interrupt interrupt;
     QTimer::singleShot(0, &application, [&] {
         runCommand(commands().value(arguments->command), *arguments, &console, interrupt.token());

@@ -85,8 +85,9 @@ Result<Arguments> parseArguments(const QStringList &words)
         return wrongUsage(Text::tr("wrong number of arguments"), *command);
     }
     const QString provider = parser.value(u"provider"_s);
-    arguments.isRehearsal = provider.section(u'/', 0, 0) == u"lab";
-    arguments.provider = arguments.isRehearsal ? provider.section(u'/', 1) : provider;
+    const bool namesLab = provider.section(u'/', 0, 0) == u"lab";
+    arguments.isRehearsal = namesLab || arguments.command == u"rehearse";
+    arguments.provider = namesLab ? provider.section(u'/', 1) : provider;
     arguments.target = parser.value(u"to"_s);
     arguments.keys = parser.value(u"keys"_s);
     arguments.output = parser.value(u"out"_s);

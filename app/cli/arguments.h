@@ -16,7 +16,7 @@ struct Arguments
 {
     QString command; ///< `lab status` counts as one command
     QStringList positional; ///< after the command's words
-    bool isRehearsal = false; ///< --provider lab, or lab/NAME
+    bool isRehearsal = false; ///< --provider lab or lab/NAME; `rehearse`
     QString provider; ///< NAME of --provider; empty = where the castle's groups say
     QString target; ///< --to
     QString keys; ///< which key store: `keychain`, `environment` or `file:PATH`

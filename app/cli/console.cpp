@@ -4,11 +4,11 @@
 
 #include "app/cli/interrupt.h"
 #include "app/cli/terminal.h"
+#include "model/text/suggestions.h"
 
 #include <QCoreApplication>
 #include <QFile>
 #include <QJsonDocument>
-#include <QRegularExpression>
 #include <QTextStream>
 
 namespace castello::cli {
@@ -39,13 +39,6 @@ QString severityWord(Severity severity)
 
 } // namespace
 
-QString Console::atPlace(QString text) const
-{
-    static const QRegularExpression suggestion(
-        u"“castello [a-z -]+ FILE\\K(?! --(provider|to) )"_s);
-    return m_place.isEmpty() ? text : text.replace(suggestion, u" --provider "_s + m_place);
-}
-
 Console::Console(bool isJson, QString place)
     : m_isJson(isJson)
     , m_place(std::move(place))
@@ -56,7 +49,7 @@ Console::Console(bool isJson, QString place)
 void Console::print(const QString &line) const
 {
     if (!m_isJson) {
-        write(stdout, atPlace(line));
+        write(stdout, suggestedAt(m_place, line));
     }
 }
 
@@ -74,12 +67,12 @@ void Console::printJson(const QByteArray &json) const
 
 void Console::note(const QString &line) const
 {
-    write(stderr, atPlace(line));
+    write(stderr, suggestedAt(m_place, line));
 }
 
 int Console::fail(const Error &error) const
 {
-    write(stderr, u"castello: %1"_s.arg(atPlace(error.toString())));
+    write(stderr, u"castello: %1"_s.arg(suggestedAt(m_place, error.toString())));
     printJson({{u"error"_s, error.toString()}});
     return 1;
 }

@@ -36,8 +36,6 @@ public:
     [[nodiscard]] Result<void> confirm(const QString &question, const QString &expected) const;
 
 private:
-    [[nodiscard]] QString atPlace(QString text) const;
-
     bool m_isJson;
     QString m_place;
 

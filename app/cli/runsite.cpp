@@ -76,15 +76,6 @@ void reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &
                   .arg(outcome.notDone.size()));
 }
 
-/// As it stands behind the file in a command.
-QString providerOption(const Site &site)
-{
-    QStringList place;
-    place += site.isLab ? QStringList {u"lab"_s} : QStringList();
-    place += site.castle.replica ? QStringList {site.castle.replica->provider} : QStringList();
-    return place.isEmpty() ? QString() : " --provider "_L1 + place.join(u'/');
-}
-
 Async<int> verify(
     SitePointer site, Plan done, Journal *journal, const Console *console, std::stop_token stop)
 {
@@ -99,10 +90,9 @@ Async<int> verify(
         co_return failure(ErrorCode::Unexpected, found.objection);
     }
     console->print(done.purpose == Plan::Purpose::Deploy
-            ? Text::tr("Done: all machines are ready (%1). “castello kubeconfig FILE%2” prints "
+            ? Text::tr("Done: all machines are ready (%1). “castello kubeconfig FILE” prints "
                        "what kubectl needs.")
                   .arg(found.now.plan.machines.size())
-                  .arg(providerOption(*site))
             : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "
                        "stay for the next time.")
                   .arg(site->castle.name));

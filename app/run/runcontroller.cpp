@@ -8,6 +8,7 @@
 #include "backends/run/journal.h"
 #include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
+#include "model/text/suggestions.h"
 
 #include <QFileInfo>
 
@@ -62,6 +63,11 @@ Place RunController::place() const
 QString RunController::cloud() const
 {
     return d->cloud;
+}
+
+QString RunController::providerArgument() const
+{
+    return castello::providerArgument(d->place == Place::Lab, d->cloud);
 }
 
 Castle RunController::castle() const

@@ -43,6 +43,8 @@ public:
     /// say.
     [[nodiscard]] QString cloud() const;
     void setPlace(Place place, const QString &cloud = {});
+    /// Both as the command line's `--provider` says them.
+    [[nodiscard]] QString providerArgument() const;
     /// The open castle as it lives there: castleAt.
     [[nodiscard]] Castle castle() const;
 

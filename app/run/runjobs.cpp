@@ -7,6 +7,7 @@
 #include "backends/run/journal.h"
 #include "model/preview/preview.h"
 #include "model/providers/porting.h"
+#include "model/text/suggestions.h"
 #include "model/validate/obstacles.h"
 #include "model/validate/validate.h"
 
@@ -230,8 +231,9 @@ void RunController::Private::plan(Plan::Purpose purpose, Then then)
     });
 }
 
-void RunController::Private::failToPlan(const Error &error, const QList<Diagnostic> &findings)
+void RunController::Private::failToPlan(Error error, const QList<Diagnostic> &findings)
 {
+    error.message = suggestedAt(q->providerArgument(), error.message);
     live->outdatePlan();
     plannedCastle = {}; // so that every edit takes back what is said here
     live->setPlanFailure(PlanFailure {error.toString(), findings});
@@ -271,7 +273,7 @@ void RunController::Private::planned(
     if (then == Then::RunInLab && live->isPlanCurrent() && site.place == Place::Lab) {
         run();
     } else if (then != Then::Show && live->isPlanCurrent()) {
-        askConsent(result->plan);
+        askConsent(*live->plan());
     }
 }
 
@@ -279,7 +281,11 @@ void RunController::Private::show(const PlanResult &now, const Castle &castle)
 {
     plannedCastle = castle;
     live->setWorld(now.world);
-    live->setPlan(now.plan, castle);
+    Plan shown = now.plan;
+    for (QString &note : shown.notes) {
+        note = suggestedAt(q->providerArgument(), note);
+    }
+    live->setPlan(shown, castle);
     if (castle != q->castle()) {
         live->outdatePlan(); // edited meanwhile
     }
@@ -312,7 +318,11 @@ void RunController::Private::run()
     JobListener listener;
     listener.onEvents = [this](const QList<RunEvent> &events) {
         engine.tell(q, [this, events] {
-            for (const RunEvent &event : events) {
+            for (RunEvent event : events) {
+                event.message = suggestedAt(q->providerArgument(), event.message);
+                if (event.error) {
+                    event.error->message = suggestedAt(q->providerArgument(), event.error->message);
+                }
                 live->handle(event);
             }
         });
@@ -373,7 +383,13 @@ void RunController::Private::showEnd(
             Q_EMIT q->planReady(result->now->plan);
         }
     } else {
-        Q_EMIT q->runEnded(reportOn(plan, *result, site.place));
+        RunReport report = reportOn(plan, *result, site.place);
+        const QString provider = castello::providerArgument(
+            site.place == Place::Lab, site.castle.replica.value_or(Replica()).provider);
+        for (QString *text : {&report.summary, &report.remains, &report.remedy}) {
+            *text = suggestedAt(provider, *text);
+        }
+        Q_EMIT q->runEnded(report);
     }
 }
 

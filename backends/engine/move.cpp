@@ -59,6 +59,17 @@ Result<void> requireArrivedVolumes(const Site &source, const Cluster &target)
     return {};
 }
 
+QStringList claimsReplaced(const VolumeList &atTarget, const ObservedVolumes &atSource)
+{
+    QStringList claims;
+    for (const KeptVolume &kept : atTarget.volumes) {
+        if (!std::ranges::contains(atSource.list.volumes, kept.volume, &KeptVolume::volume)) {
+            claims.append(kept.claim);
+        }
+    }
+    return claims;
+}
+
 Result<void> emptyVolumeList(const Site &site)
 {
     return loadVolumeList(site).and_then([&site](VolumeList list) {
@@ -78,7 +89,7 @@ Async<PlannedWorld> planLeaving(SitePointer source, bool isWithoutData, std::sto
 
 } // namespace
 
-Async<void> checkMove(
+Async<MoveOutlook> checkMove(
     SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
 {
     CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
@@ -98,9 +109,14 @@ Async<void> checkMove(
                      "bucket. Add it and deploy, or move with --without-data and lose them")
                 .arg(source->castle.name));
     }
-    co_return requireUnprotected(source->castle, leaving.plan).and_then([&] {
-        return requireOneCluster(*leaving.cluster, *arriving.cluster);
-    });
+    MoveOutlook outlook {leaving.plan.isEmpty() && arriving.plan.isEmpty(),
+        carriesData(*source, *target) && !isWithoutData};
+    if (outlook.carriesData && arriving.cluster->ownership.ours.isEmpty()) {
+        outlook.forgotten = claimsReplaced(arriving.cluster->world.volumes.list, volumes);
+    }
+    co_return requireUnprotected(source->castle, leaving.plan)
+        .and_then([&] { return requireOneCluster(*leaving.cluster, *arriving.cluster); })
+        .transform([&outlook] { return outlook; });
 }
 
 Async<MoveStep> nextOfMove(

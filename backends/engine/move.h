@@ -22,11 +22,19 @@ struct MoveStep
     std::optional<PlannedWorld> planned {}; ///< of the source, or in Arrival of the target
 };
 
-/// What would be left behind, or stand in the way, of which a person has to know before the first
-/// stage. Changes nothing. Errors: NotFound (nothing lives at the source), Conflict (both live;
+/// What a person has to know before the first stage.
+struct MoveOutlook
+{
+    bool hasArrived = false; ///< nothing is left at the source
+    bool carriesData = false;
+    QStringList
+        forgotten {}; ///< claims whose volumes the target lists, and will not restore any more
+};
+
+/// Changes nothing. Errors: NotFound (nothing lives at the source), Conflict (both live;
 /// the source is protected; its data cannot move, and `isWithoutData` is not set); those of
 /// makePlan at the target.
-[[nodiscard]] Async<void> checkMove(
+[[nodiscard]] Async<MoveOutlook> checkMove(
     SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop);
 
 /// The next stage. For Arrival it hands the source's list of volumes to the target; for Done it

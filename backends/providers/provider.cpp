@@ -6,6 +6,11 @@
 
 namespace castello {
 
+Async<QList<Diagnostic>> Provider::preflightChanges(QList<Machine>, std::stop_token) const
+{
+    co_return QList<Diagnostic>();
+}
+
 Async<QList<ObservedVm>> Provider::findHidden(QList<Step>, std::stop_token) const
 {
     co_return QList<ObservedVm>();

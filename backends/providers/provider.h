@@ -115,6 +115,9 @@ public:
     [[nodiscard]] virtual Async<QList<Diagnostic>> preflight(
         QList<Machine> created, std::stop_token stop) const
         = 0;
+    /// The same if these were changed by ConfigureVm, for which they are off. By default nothing.
+    [[nodiscard]] virtual Async<QList<Diagnostic>> preflightChanges(
+        QList<Machine> changed, std::stop_token stop) const;
     /// VMs that nobody sees and that are where these steps would make one: to be planned around. By
     /// default none.
     [[nodiscard]] virtual Async<QList<ObservedVm>> findHidden(

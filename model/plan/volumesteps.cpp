@@ -111,7 +111,7 @@ void addRestores(PlanDraft &draft)
     QList<KeptVolume> due = seen.awaited();
     for (const KeptVolume &volume : seen.displaced()) {
         due.removeOne(volume);
-        draft.plan.notes.append(displacedText(volume));
+        draft.plan.notes.append(displacedText(draft.castle, volume));
     }
     if (draft.ownership.ours.isEmpty() && seen.list.volumes.isEmpty()) {
         draft.plan.notes.append(Text::tr("no volume is listed in %1, so every claim begins empty")
@@ -181,7 +181,9 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
         draft.plan.notes.append(Text::tr(
             "Longhorn cannot use the backup target; unless that changes, the last backup fails"));
     }
-    std::ranges::transform(seen.displaced(), std::back_inserter(draft.plan.notes), displacedText);
+    for (const KeptVolume &volume : seen.displaced()) {
+        draft.plan.notes.append(displacedText(draft.castle, volume));
+    }
     return after
         + QList {draft.add(movingStep(StepKind::BackUpVolumes, draft.castle.name, bytes), after)};
 }

@@ -18,10 +18,10 @@ struct Pattern
 };
 
 // Every repetition is bounded, so that a line of a million letters costs no more than its length.
-const std::array<Pattern, 6> &patterns()
+const std::array<Pattern, 7> &patterns()
 {
     using enum QRegularExpression::PatternOption;
-    static const std::array<Pattern, 6> list {{
+    static const std::array<Pattern, 7> list {{
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a private key"),
             QRegularExpression(QStringLiteral("-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an age identity"),
@@ -32,6 +32,8 @@ const std::array<Pattern, 6> &patterns()
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an access token"),
             QRegularExpression(QStringLiteral(
                 R"(\b(gh[pousr]_[A-Za-z0-9]{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}))"))},
+        {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an AWS access key"),
+            QRegularExpression(QStringLiteral(R"(\b(AKIA|ASIA)[A-Z0-9]{16}:[\w/+]{40})"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a password in an address"),
             QRegularExpression(QStringLiteral(R"(://[^\s/:@]{1,255}:[^\s/@]{1,255}@)"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a secret"),

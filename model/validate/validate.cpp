@@ -42,6 +42,26 @@ void checkOneSky(const Castle &castle, const Castle &there, Findings &findings)
     }
 }
 
+/// Mistakes in what is written for a cloud alone, which must not stop a deploy at home. What else
+/// it asks of the castle, its portability report says.
+void checkIdleClouds(const Castle &castle, const Castle &there, Findings &findings)
+{
+    for (const QString &cloud : cloudsOf(castle)) {
+        if (there.providers.contains(cloud)) {
+            continue;
+        }
+        Findings inCloud;
+        checkProviders(castleAt(castle, cloud), inCloud);
+        for (Diagnostic finding : inCloud.take()) {
+            if (finding.subject.startsWith(u"providers.")
+                || finding.subject.endsWith(u".instanceType")) {
+                finding.severity = Severity::Warning;
+                findings.append({finding});
+            }
+        }
+    }
+}
+
 constexpr std::array kRules {
     checkNames,
     checkGroupIds,
@@ -119,11 +139,12 @@ void Findings::warning(const char *rule,
 QList<Diagnostic> validate(const Castle &castle)
 {
     Findings findings;
-    const Castle there = castleAt(castle); // what else a cloud asks, its portability report says
+    const Castle there = castleAt(castle);
     for (const Rule rule : kRules) {
         rule(there, findings);
     }
     checkOneSky(castle, there, findings);
+    checkIdleClouds(castle, there, findings);
     return findings.take();
 }
 

@@ -4,6 +4,7 @@
 #include "model/volumes/livingvolumes.h"
 
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QMap>
 #include <QSet>
@@ -169,11 +170,11 @@ VolumeList ObservedVolumes::nextList() const
     return {list.castle, cluster, {}, byClaim.values()};
 }
 
-QString displacedText(const KeptVolume &volume)
+QString displacedText(const Castle &castle, const KeptVolume &volume)
 {
     return Text::tr("%1 has a new volume, and its backup was not restored. “castello restore FILE "
                     "%1 %2” brings that back; to keep the new one, take the claim out of %3")
-        .arg(volume.claim, volume.backup, kVolumeListFile);
+        .arg(volume.claim, volume.backup, ownFile(castle, kVolumeListFile));
 }
 
 } // namespace castello

@@ -6,6 +6,8 @@
 
 namespace castello {
 
+struct Castle;
+
 /// Annotations of a PersistentVolume that Castello made. The first is there until its data is back,
 /// and holds the reclaim policy for afterwards; the others name the backup.
 inline constexpr QLatin1StringView kRestoringMark {"castello/restoring"};
@@ -49,6 +51,6 @@ struct ObservedVolumes
 };
 
 /// Translated: what became of it, and both ways on.
-[[nodiscard]] QString displacedText(const KeptVolume &volume);
+[[nodiscard]] QString displacedText(const Castle &castle, const KeptVolume &volume);
 
 } // namespace castello

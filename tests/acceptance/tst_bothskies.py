@@ -10,7 +10,6 @@ IN_THE_CLOUD = ("--provider", "lab/cloud", "--speed", "200")
 SHED = "{type: proxmox, url: 'https://192.168.1.11:8006', credentials: shed, pool: shed, storage: {disks: local-lvm, images: local}, bridges: {lan: vmbr0}}"
 
 
-
 class BothSkies(SampleCase):
     @classmethod
     def setUpClass(cls):
@@ -50,6 +49,11 @@ class BothSkies(SampleCase):
         spread.write_text((SOURCE / "resources/samples/tazlab.castle.yaml").read_text().replace("\nproviders:\n", "\nproviders:\n  shed: " + SHED + "\n"))
         self.assertIn("leave --provider out", self.ok(self.bench.run("destroy", spread, "--yes", "--provider", "lab/shed"), 1).err)
 
+    def test_1_a_mistake_in_the_cloud_is_a_warning_at_home(self):
+        typo = self.bench.folder / "typo.castle.yaml"
+        typo.write_text(self.castle.read_text().replace("region: eu-central-1", "region: frankfurt"))
+        self.assertIn("warning: “frankfurt” is no region", self.ok(self.bench.run("validate", typo)).err)
+
     def test_2_too_little_quota_stops_it_with_nothing_made(self):
         self.castello("plan", *IN_THE_CLOUD, code=2)
         self.ok(self.bench.lab("aws", "quota", "5"))
@@ -66,6 +70,7 @@ class BothSkies(SampleCase):
         self.castello("plan", *IN_THE_CLOUD)
         self.castello("plan", *on_lab())
         self.assertIn("2 of 2 machines Ready", self.castello("status", *IN_THE_CLOUD).out)
+        self.assertIn("“castello health FILE --provider lab/cloud --all”", self.castello("logs", "nobody", *IN_THE_CLOUD, code=1).err)
         self.assertEqual(len({path.read_text() for path in self.bench.folder.rglob("talos/secrets.sops.yaml")}), 2)
 
     def test_4_git_differs_in_what_the_report_lists(self):
@@ -83,6 +88,7 @@ class BothSkies(SampleCase):
         self.assertEqual(self.bench.control(request="status")["aws"], [])
         self.castello("plan", *on_lab())
         self.assertIn("lives as tazlab-cloud", self.castello("move", "--to", "cloud", "--yes", *on_lab()).out)
+        self.assertNotIn("switched off", self.castello("move", "--to", "cloud", *on_lab()).out)
         self.assertEqual({vm["host"] for vm in self.bench.control(request="status")["vms"]}, {"eu-central-1a"})
 
 

@@ -8,6 +8,7 @@
 #include "backends/engine/move.h"
 #include "backends/engine/observer.h"
 #include "model/base/text.h"
+#include "model/text/suggestions.h"
 
 #include <QJsonArray>
 
@@ -35,19 +36,57 @@ Result<QString> sourceOfMove(const Castle &castle, const Arguments &arguments)
         : clouds.first();
     if (castleAt(castle, source) == castleAt(castle, arguments.target)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("a move goes between a cloud and the castle's other providers; name where it "
-                     "lives now with --provider"));
+            Text::tr("a move goes between a cloud and the castle's other providers; --provider "
+                     "says where it lives now, and is “lab” for a rehearsal"));
     }
     return source;
 }
 
-QString headingOf(MoveStage stage, const Site &source, const Site &target)
+QString headingOf(
+    MoveStage stage, const MoveOutlook &outlook, const Site &source, const Site &target)
 {
-    return stage == MoveStage::Departure
-        ? Text::tr("1 of 3: back up %1, and switch its machines off").arg(source.castle.name)
-        : stage == MoveStage::Arrival
-        ? Text::tr("2 of 3: deploy %1, and restore").arg(target.castle.name)
-        : Text::tr("3 of 3: destroy %1").arg(source.castle.name);
+    if (stage == MoveStage::Departure) {
+        return (outlook.carriesData ? Text::tr("1 of 3: back up %1, and switch its machines off")
+                                    : Text::tr("1 of 3: switch the machines of %1 off"))
+            .arg(source.castle.name);
+    }
+    if (stage == MoveStage::Arrival) {
+        return (outlook.carriesData ? Text::tr("2 of 3: deploy %1, and restore")
+                                    : Text::tr("2 of 3: deploy %1"))
+            .arg(target.castle.name);
+    }
+    return Text::tr("3 of 3: destroy %1").arg(source.castle.name);
+}
+
+void showOutlook(
+    const Console &console, const MoveOutlook &outlook, const Site &source, const Site &target)
+{
+    console.print((outlook.carriesData
+            ? Text::tr("%1 is backed up and switched off, and its applications are away until %2 "
+                       "has restored the data. It is destroyed once they are healthy there.")
+            : Text::tr("%1 is switched off without a last backup, and destroyed once the "
+                       "applications are healthy at %2, which gets none of its volumes. Only their "
+                       "earlier backups stay."))
+            .arg(source.castle.name, target.castle.name));
+    if (!outlook.forgotten.isEmpty()) {
+        console.print(Text::tr("%1 had other volumes for %2. They are taken off its list and not "
+                               "restored; their backups stay in the bucket.")
+                .arg(target.castle.name, outlook.forgotten.join(", "_L1)));
+    }
+}
+
+QString providerOf(const Site &site)
+{
+    return providerArgument(site.isLab, site.castle.replica.value_or(Replica()).provider);
+}
+
+/// For a move that is held up while the source is off.
+QString wayBack(const Site &source, const Site &target)
+{
+    return Text::tr("%1 is switched off and has its data. To give up the move: %2, then %3.")
+        .arg(source.castle.name,
+            suggestedAt(providerOf(target), u"“castello destroy FILE --without-data”"_s),
+            suggestedAt(providerOf(source), u"“castello deploy FILE”"_s));
 }
 
 } // namespace
@@ -98,19 +137,14 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
     if (!targetJournal) {
         co_return std::unexpected(targetJournal.error());
     }
-    CASTELLO_CO_CHECK(checkMove(source, target, arguments.isWithoutData, stop));
-    if (target->castle.replica) {
-        showPortReport(*console, portReport(opened->castle, arguments.target));
+    CASTELLO_CO_TRY(outlook, checkMove(source, target, arguments.isWithoutData, stop));
+    if (!outlook.hasArrived) {
+        if (target->castle.replica) {
+            showPortReport(*console, portReport(opened->castle, arguments.target));
+        }
+        showOutlook(*console, outlook, *source, *target);
     }
-    console->print((arguments.isWithoutData
-            ? Text::tr("%1 is switched off without a last backup, and destroyed once the "
-                       "applications are healthy at %2, which gets none of its volumes. Only their "
-                       "earlier backups stay.")
-            : Text::tr("%1 is backed up and switched off, and its applications are away until %2 "
-                       "has restored the data. It is destroyed once they are healthy there."))
-
-            .arg(source->castle.name, target->castle.name));
-    if (const auto consent = arguments.isConfirmed
+    if (const auto consent = arguments.isConfirmed || outlook.hasArrived
             ? Result<void>()
             : console->confirm(
                   Text::tr("Type the castle's name to go ahead:"), opened->castle.name);
@@ -122,8 +156,10 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         if (next.stage == MoveStage::Done) {
             break;
         }
-        console->print(headingOf(next.stage, *source, *target));
-        showPlan(*console, next.planned->plan);
+        const Site &site = next.stage == MoveStage::Arrival ? *target : *source;
+        const Console there(console->isJson(), providerOf(site));
+        there.print(headingOf(next.stage, outlook, *source, *target));
+        showPlan(there, next.planned->plan);
         if (done >= next.stage) {
             co_return failure(ErrorCode::Unexpected,
                 Text::tr("that is left to do although it was run, so the move stops here; run it "
@@ -132,9 +168,12 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         CASTELLO_CO_TRY(isComplete,
             runShown(*next.planned,
                 next.stage == MoveStage::Arrival ? *targetJournal : *sourceJournal,
-                console,
+                &there,
                 stop));
         if (!isComplete) {
+            if (next.stage == MoveStage::Arrival) {
+                Console(console->isJson()).note(wayBack(*source, *target)); // names two places
+            }
             co_return 1;
         }
         done = next.stage;

@@ -3,6 +3,7 @@
 #include "app/panels/outline/outlinetree.h"
 
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 
 #include <QHash>
@@ -78,10 +79,17 @@ QString homeOf(const Castle &castle, const Group &group)
 
 using ItemsByHome = QHash<QString, QList<OutlineItem>>;
 
-QList<OutlineItem> providerItems(const Castle &castle, const ItemsByHome &groups)
+/// `there`: the castle at the place that is looked at, which may be a cloud.
+QList<OutlineItem> providerItems(
+    const Castle &castle, const Castle &there, const ItemsByHome &groups)
 {
     QList<OutlineItem> items;
-    const QList<HostRef> hosts = castle.hosts();
+    QList<HostRef> hosts = castle.hosts();
+    for (const HostRef &host : there.hosts()) {
+        if (!hosts.contains(host)) {
+            hosts.append(host);
+        }
+    }
     for (const QString &provider : castle.providers.keys()) {
         OutlineItem made = item(ItemKind::Provider,
             providerPath(provider),
@@ -340,13 +348,14 @@ QString OutlineItem::spokenText() const
 OutlineItem outlineOf(
     const Castle &castle, const QList<Diagnostic> &diagnostics, const LiveState &live)
 {
-    const auto machines = machineItems(castle, live);
+    const Castle there = live.cloud().isEmpty() ? castle : castleAt(castle, live.cloud());
+    const auto machines = machineItems(there, live);
     ItemsByHome groups;
-    for (const Group &group : castle.groups) {
+    for (const Group &group : there.groups) {
         groups[homeOf(castle, group)].append(groupItem(group, machines.value(group.key)));
     }
     OutlineItem tree = item(ItemKind::Castle, {}, castle.name, {});
-    tree.children = providerItems(castle, groups) + groups.value({}) + networkItems(castle)
+    tree.children = providerItems(castle, there, groups) + groups.value({}) + networkItems(castle)
         + withStates(
             componentItems(castle.components) + appItems(castle) + gitOpsItems(castle), live);
     markProblems(tree, diagnostics);

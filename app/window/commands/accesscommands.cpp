@@ -143,10 +143,8 @@ void AccessCommands::openShell()
         u"shell"_s,
         QFileInfo(m_workspace->session.path()).absoluteFilePath(),
         m_workspace->monitor.subject().value_or(HealthItem()).id()};
-    QStringList place {run.place() == Place::Lab ? u"lab"_s : QString(), run.cloud()};
-    place.removeAll(QString());
-    if (!place.isEmpty()) {
-        command << u"--provider"_s << place.join(u'/');
+    if (const QString provider = run.providerArgument(); !provider.isEmpty()) {
+        command << u"--provider"_s << provider;
     }
     if (run.place() != Place::Lab && !run.keyStoreName().isEmpty()) {
         command << u"--keys"_s << run.keyStoreName();

@@ -11,12 +11,12 @@ namespace castello {
 
 namespace {
 
-QList<Machine> machinesToCreate(const Cluster &cluster, const Plan &plan, const QString &provider)
+QList<Machine> machinesWith(
+    StepKind kind, const Cluster &cluster, const Plan &plan, const QString &provider)
 {
     QList<Machine> machines;
     for (const Step &step : plan.steps) {
-        const Machine *machine
-            = step.kind == StepKind::CreateVm ? cluster.findMachine(*step.machine) : nullptr;
+        const Machine *machine = step.kind == kind ? cluster.findMachine(*step.machine) : nullptr;
         if (machine != nullptr && machine->host.provider == provider) {
             machines.append(*machine);
         }
@@ -30,9 +30,14 @@ Async<QList<Diagnostic>> preflight(ClusterPointer cluster, Plan plan, std::stop_
 {
     std::vector<Async<QList<Diagnostic>>> checks;
     for (const QString &provider : cluster->site->providers.keys()) {
-        const QList<Machine> machines = machinesToCreate(*cluster, plan, provider);
-        if (!machines.isEmpty()) {
-            checks.push_back(cluster->site->providers.value(provider)->preflight(machines, stop));
+        const ProviderPointer there = cluster->site->providers.value(provider);
+        if (const auto created = machinesWith(StepKind::CreateVm, *cluster, plan, provider);
+            !created.isEmpty()) {
+            checks.push_back(there->preflight(created, stop));
+        }
+        if (const auto changed = machinesWith(StepKind::ConfigureVm, *cluster, plan, provider);
+            !changed.isEmpty()) {
+            checks.push_back(there->preflightChanges(changed, stop));
         }
     }
     checks.push_back(checkAddresses(cluster, plan, stop));
@@ -51,7 +56,11 @@ Async<QList<Diagnostic>> preflight(ClusterPointer cluster, Plan plan, std::stop_
     if (error) {
         co_return std::unexpected(*error);
     }
-    co_return findings;
+    QList<Diagnostic> distinct; // new and changed machines may lack the same quota
+    std::ranges::copy_if(findings,
+        std::back_inserter(distinct),
+        [&distinct](const Diagnostic &finding) { return !distinct.contains(finding); });
+    co_return distinct;
 }
 
 } // namespace castello

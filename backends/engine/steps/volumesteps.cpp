@@ -133,7 +133,7 @@ Async<QString> restoreVolume(
     }
     if (holder == nullptr || (!holder->isRestoring && holder->volume != kept->volume)) {
         co_return failure(ErrorCode::Conflict,
-            holder ? displacedText(*kept)
+            holder ? displacedText(access.cluster->castle, *kept)
                    : Text::tr("its claim was deleted meanwhile; deploy again"));
     }
     CASTELLO_CO_TRY(backup, finishRestore(access, *kept, *holder));
@@ -154,7 +154,8 @@ Async<QString> listVolumes(ClusterPointer cluster, Step, StepNotes *context, std
             Text::tr("the castle's files cannot be kept in Git: %1").arg(kept.error().toString()));
     }
     if (const QList<KeptVolume> displaced = seen.displaced(); !displaced.isEmpty()) {
-        co_return failure(ErrorCode::Conflict, displacedText(displaced.first()));
+        co_return failure(
+            ErrorCode::Conflict, displacedText(access.cluster->castle, displaced.first()));
     }
     co_return Text::tr("%n volume(s) listed", nullptr, int(list.volumes.size()));
 }

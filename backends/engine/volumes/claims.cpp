@@ -3,6 +3,7 @@
 #include "backends/engine/volumes/claims.h"
 
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -53,7 +54,9 @@ Async<void> reserve(VolumeAccess access, KeptVolume volume, QJsonObject marks)
         co_return failure(ErrorCode::Conflict,
             Text::tr("the PersistentVolume %1 is another volume than that of %2; give the entry "
                      "another persistentVolume in %3")
-                .arg(volume.persistentVolume, volume.claim, kVolumeListFile));
+                .arg(volume.persistentVolume,
+                    volume.claim,
+                    ownFile(access.cluster->castle, kVolumeListFile)));
     }
     if (found.value(u"status")[u"phase"]
         == "Released"_L1) { // its claim was deleted while it waited

@@ -226,7 +226,8 @@ Async<LastBackup> makeLastBackup(VolumeAccess access)
 {
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
     if (const QList<KeptVolume> displaced = seen.displaced(); !displaced.isEmpty()) {
-        co_return failure(ErrorCode::Conflict, displacedText(displaced.first()));
+        co_return failure(
+            ErrorCode::Conflict, displacedText(access.cluster->castle, displaced.first()));
     }
     const QList<LivingVolume> due = volumesWithData(seen);
     if (!due.isEmpty()) {

@@ -5,6 +5,7 @@
 
 #include "backends/engine/volumes/claims.h"
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 
 #include <QUrlQuery>
 
@@ -60,7 +61,7 @@ Async<VolumeBackup> awaitBackup(VolumeAccess access, KeptVolume kept, QString be
                         : Text::tr("the target has no backup of it, %1 or newer. Is it the target "
                                    "that the castle had? To do without the data, destroy the "
                                    "castle, take its entry out of %2, and deploy"))
-                    .arg(kept.backup, kVolumeListFile));
+                    .arg(kept.backup, ownFile(access.cluster->castle, kVolumeListFile)));
         }
         access.say(Text::tr("Longhorn to find the backup"));
         CASTELLO_CO_CHECK(access.pause(attempt));

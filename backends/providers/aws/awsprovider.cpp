@@ -129,6 +129,12 @@ public:
         return checkReadiness(m_at, created, stop);
     }
 
+    Async<QList<Diagnostic>> preflightChanges(
+        QList<Machine> changed, std::stop_token stop) const override
+    {
+        return checkTypes(m_at, changed, stop);
+    }
+
     Async<StepResult> perform(
         StepOrder order, StepNotes *notes, std::stop_token stop) const override
     {

@@ -29,13 +29,16 @@ Diagnostic obstacle(
 }
 
 /// Instances of other people count against it, too; then the launch says so.
-Async<void> checkQuota(
-    TenancyPointer at, QStringList newTypes, QList<Diagnostic> *findings, std::stop_token stop)
+Async<void> checkQuota(TenancyPointer at, QList<Diagnostic> *findings, std::stop_token stop)
 {
     CASTELLO_CO_TRY(vms, lookAtVms(at, false, stop));
-    QStringList running = newTypes;
-    for (const ObservedVm &vm : std::as_const(vms)) {
-        running += vm.isRunning ? QStringList {vm.aws.instanceType} : QStringList();
+    QStringList running;
+    for (const Machine &machine : machinesOf(at->castle)) {
+        running.append(instanceTypeOf(awsOf(at->castle), machine));
+        vms.removeIf([&machine](const ObservedVm &vm) { return vm.createdAs == machine.id.uuid; });
+    }
+    for (const ObservedVm &leaving : std::as_const(vms)) { // they go when the others are there
+        running += leaving.isRunning ? QStringList {leaving.aws.instanceType} : QStringList();
     }
     QStringList names = running;
     names.removeDuplicates();
@@ -86,10 +89,17 @@ Async<QList<Diagnostic>> checkReadiness(
     for (Diagnostic &finding : findings) {
         finding.severity = Severity::Warning;
     }
-    QStringList types;
+    CASTELLO_CO_TRY(ofTypes, checkTypes(at, created, stop));
+    co_return findings + ofTypes;
+}
 
+Async<QList<Diagnostic>> checkTypes(
+    TenancyPointer at, QList<Machine> machines, std::stop_token stop)
+{
+    QList<Diagnostic> findings;
+    QStringList types;
     QList<Offering> needed;
-    for (const Machine &machine : std::as_const(created)) {
+    for (const Machine &machine : std::as_const(machines)) {
         types.append(instanceTypeOf(awsOf(at->castle), machine));
         if (const Offering wish {types.last(), at->client.region() + machine.host.host};
             !needed.contains(wish)) {
@@ -119,7 +129,7 @@ Async<QList<Diagnostic>> checkReadiness(
             break;
         }
     }
-    CASTELLO_CO_CHECK(checkQuota(at, types, &findings, stop));
+    CASTELLO_CO_CHECK(checkQuota(at, &findings, stop));
     co_return findings;
 }
 

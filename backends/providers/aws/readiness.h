@@ -11,4 +11,8 @@ namespace castello::aws {
 [[nodiscard]] Async<QList<Diagnostic>> checkReadiness(
     TenancyPointer at, QList<Machine> created, std::stop_token stop);
 
+/// What would fail if these machines got their instance types: offerings, images, quota.
+[[nodiscard]] Async<QList<Diagnostic>> checkTypes(
+    TenancyPointer at, QList<Machine> machines, std::stop_token stop);
+
 } // namespace castello::aws

@@ -42,12 +42,18 @@ Result<void> requireChangeable(const Castle &castle, const Machine &machine, con
     const bool lacksRoom = !found.isEmpty()
         && (found.size() < asked.size()
             || !std::ranges::equal(asked, found.first(asked.size()), std::less_equal()));
-    if (lacksRoom || architectureOf(type) != architectureOf(vm.aws.instanceType)) {
+    if (lacksRoom) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 lives with smaller or fewer disks, or another architecture, than the "
-                     "castle says, and Castello changes neither at AWS. Write the old values "
-                     "again; add a group with the new ones, then take the old one out")
+            Text::tr("%1 has smaller or fewer disks than the castle says, and Castello changes "
+                     "none at AWS. Write the old values again; add a group with the new ones, then "
+                     "take the old one out")
                 .arg(machine.name));
+    }
+    if (const Architecture own = architectureOf(vm.aws.instanceType); architectureOf(type) != own) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 is an %2 instance, and cannot become a %3. Write the old architecture "
+                     "again; add a group with that instanceType, then take the old one out")
+                .arg(machine.name, toString(own), type));
     }
     return {};
 }
@@ -150,8 +156,18 @@ public:
         return {{u"instanceType"_s, vm.aws.instanceType, type}};
     }
 
-    void addNotes(PlanDraft &draft, const QString &) const override
+    void addNotes(PlanDraft &draft, const QString &provider) const override
     {
+        if (!hasResource(draft, provider, kAwsFirewall)
+            && draft.plan.purpose == Plan::Purpose::Deploy) {
+            QStringList networks;
+            std::ranges::transform(
+                awsOf(draft.castle).access, std::back_inserter(networks), &Cidr::toString);
+            draft.plan.notes.append(networks.isEmpty()
+                    ? Text::tr("the APIs of Talos and Kubernetes will be open to the internet")
+                    : Text::tr("the APIs of Talos and Kubernetes will be open to %1 only")
+                          .arg(networks.join(", "_L1)));
+        }
         if (draft.plan.hasChanges()) {
             draft.plan.notes.append(
                 Text::tr("at AWS the castle costs %1").arg(costOf(draft.castle).toText()));

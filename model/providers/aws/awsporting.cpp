@@ -60,6 +60,9 @@ void addMachineRows(const Castle &replica, QList<PortRow> &rows)
     QMap<QString, QStringList> types; // by group
     for (const Machine &machine : machinesOf(replica)) {
         const QString name = instanceTypeOf(awsOf(replica), machine);
+        if (name.isEmpty()) { // which a rule tells
+            continue;
+        }
         const auto type = knownType(name);
         types[machine.groupKey].append(type ? Text::tr("%1 (%2 vCPUs, %3)")
                                                   .arg(name)

@@ -52,7 +52,10 @@ void checkRegion(const Castle &replica, Findings &findings)
     if (zones.filter(letter).size() != zones.size() || zones.size() > kMostZones) {
         findings.error("provider-region",
             {u"providers"_s, key, u"zones"_s},
-            Text::tr("Write up to %1 zones by their letters: [a, b, c]").arg(kMostZones));
+            Text::tr("Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a "
+                     "group's hosts")
+                .arg(kMostZones)
+                .arg(key));
     }
 }
 
@@ -87,30 +90,65 @@ void checkVpc(const Castle &replica, Findings &findings)
                     .arg(address->toString(), vpc.network().advanced(4).toString()));
         }
     }
-    for (const Cidr &network : awsOf(replica).access) {
-        if (network.network().family() != IpAddress::Family::Ipv4) {
-            findings.error("aws-network",
-                {u"providers"_s, replica.providers.firstKey(), u"access"_s},
-                Text::tr("%1 cannot reach a VPC that has IPv4 only").arg(network.toString()));
-        }
+}
+
+/// Why a machine cannot be of this type; empty = it can. Source of the sizes: EC2 instance types
+/// guide, "Naming conventions".
+QString objectionTo(const QString &type, const Machine &machine)
+{
+    static const QRegularExpression form(
+        u"\\A[a-z][a-z0-9-]*\\.(nano|micro|small|medium|[0-9]*x?large|metal(-[0-9]+xl)?)\\z"_s);
+    if (type.isEmpty()) {
+        return Text::tr("Castello chooses instance types up to 8 cores and 32GiB; name one "
+                        "for %1, like m7i.4xlarge")
+            .arg(machine.name);
     }
+    if (!form.match(type).hasMatch()) {
+        return Text::tr("“%1” is no instance type; write one like t3.large").arg(type);
+    }
+    if (type.endsWith(u".nano")
+        || (type.endsWith(u".micro") && machine.role == MachineRole::ControlPlane)) {
+        return Text::tr("%1 has too little memory for Talos; take a larger instance type")
+            .arg(type);
+    }
+    return {};
 }
 
 void checkInstanceTypes(const Castle &replica, Findings &findings)
 {
-    static const QRegularExpression form(u"\\A[a-z][a-z0-9-]*\\.[a-z0-9-]+\\z"_s);
     QSet<QString> told;
     for (const Machine &machine : machinesOf(replica)) {
-        const QString type = instanceTypeOf(awsOf(replica), machine);
-        if (!form.match(type).hasMatch() && !told.contains(machine.groupKey)) {
+        const QString objection = objectionTo(instanceTypeOf(awsOf(replica), machine), machine);
+        if (!objection.isEmpty() && !told.contains(machine.groupKey)) {
             told.insert(machine.groupKey);
-            findings.error("aws-instance-type",
-                {u"groups"_s, machine.groupKey, u"instanceType"_s},
-                type.isEmpty()
-                    ? Text::tr("Castello chooses instance types up to 8 cores and 32GiB; name one "
-                               "for %1, like m7i.4xlarge")
-                          .arg(machine.name)
-                    : Text::tr("“%1” is no instance type; write one like t3.large").arg(type));
+            findings.error(
+                "aws-instance-type", {u"groups"_s, machine.groupKey, u"instanceType"_s}, objection);
+        }
+    }
+}
+
+void checkAccess(const Castle &replica, Findings &findings)
+{
+    const QStringList path {u"providers"_s, replica.providers.firstKey(), u"access"_s};
+    const QList<Cidr> access = awsOf(replica).access;
+    const auto isPrivate = [](const Cidr &network) { // RFC 1918
+        return std::ranges::any_of(std::array {u"10.0.0.0/8", u"172.16.0.0/12", u"192.168.0.0/16"},
+            [&network](QStringView text) {
+                const Cidr block = Cidr::parse(text).value();
+                return block.contains(network.network()) && block.contains(network.lastAddress());
+            });
+    };
+    if (!access.isEmpty() && std::ranges::all_of(access, isPrivate)) {
+        findings.error("aws-network",
+            path,
+            Text::tr("AWS sees your public address, so private networks alone would lock you out; "
+                     "add that address, like 203.0.113.7/32"));
+    }
+    for (const Cidr &network : access) {
+        if (network.network().family() != IpAddress::Family::Ipv4) {
+            findings.error("aws-network",
+                path,
+                Text::tr("%1 cannot reach a VPC that has IPv4 only").arg(network.toString()));
         }
     }
 }
@@ -140,6 +178,7 @@ void checkAws(const Castle &replica, Findings &findings)
 {
     checkRegion(replica, findings);
     checkVpc(replica, findings);
+    checkAccess(replica, findings);
     checkInstanceTypes(replica, findings);
     checkTalosAtAws(replica, findings);
 }

@@ -89,7 +89,7 @@ AwsCost costOf(const Castle &replica)
         const QString type = instanceTypeOf(awsOf(replica), machine);
         if (const auto known = knownType(type)) {
             cost.dollarsPerHour += known->dollarsPerHour;
-        } else if (!cost.unpriced.contains(type)) {
+        } else if (!type.isEmpty() && !cost.unpriced.contains(type)) {
             cost.unpriced.append(type);
         }
         cost.dollarsPerHour += kAddressPrice;

@@ -26,7 +26,6 @@ public:
         : m_input(input)
         , m_there(input.live.cloud().isEmpty() ? input.castle
                                                : castleAt(input.castle, input.live.cloud()))
-
     { }
 
     [[nodiscard]] QList<HostDrawing> collect()

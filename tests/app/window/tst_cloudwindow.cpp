@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/run/journal.h"
+#include "model/providers/porting.h"
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
@@ -64,6 +66,47 @@ private Q_SLOTS:
         choose(stage, u"Lab (rehearsal)"_s);
         QTRY_VERIFY_WITH_TIMEOUT(workspace.live.world(), kLong);
         QVERIFY(workspace.live.world()->ownership.ours.isEmpty());
+    }
+
+    void aFailureSuggestsCommandsForItsPlace()
+    {
+        const WindowStage stage;
+        qputenv("XDG_RUNTIME_DIR", stage.home.path().toUtf8());
+        const auto end = qScopeGuard(endLab);
+        QVERIFY(!stage
+                .open(sampleWith("{type: aws, region: eu-central-1}")
+                        .replace("cni: flannel", "cni: none"))
+                .isEmpty());
+        RunController &run = stage.window->workspace()->run;
+        run.setSpeed(200);
+        choose(stage, u"Lab as cloud"_s);
+        QSignalSpy planned(&run, &RunController::planReady);
+        run.makePlan(Plan::Purpose::Deploy);
+        QVERIFY(planned.wait(kLong));
+        QSignalSpy ended(&run, &RunController::runEnded);
+        run.carryOut();
+        QVERIFY(ended.wait(kLong));
+        const auto report = ended.first().first().value<RunReport>();
+        CASTELLO_SAYS(
+            report.summary + report.remedy, u"“castello kubeconfig FILE --provider lab/cloud”");
+    }
+
+    void aRehearsalInTheCloudIsResumedThere()
+    {
+        const WindowStage stage;
+        qputenv("XDG_RUNTIME_DIR", stage.home.path().toUtf8());
+        const auto end = qScopeGuard(endLab);
+        QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
+        const RunController &run = stage.window->workspace()->run;
+        const SystemClock clock;
+        const Castle replica = castleAt(stage.window->workspace()->session.castle(), u"cloud"_s);
+        QVERIFY(Journal::open(RunController::journalFolder(replica, Place::Lab), &clock)
+                .value()
+                ->beginRun({}));
+        choose(stage, u"Lab as cloud"_s);
+        QTRY_VERIFY(stage.window->findChild<QAbstractButton *>(u"resumeNow"_s));
+        stage.window->findChild<QAbstractButton *>(u"resumeNow"_s)->click();
+        QCOMPARE(run.providerArgument(), u"lab/cloud"_s);
     }
 
     void theMachinesAtHomeDoNotStandInForACloudThatIsGone()

@@ -278,6 +278,8 @@ void TestCastleDocument::seesSecrets_data()
     QTest::newRow("a password in an address")
         << QByteArray("x: https://me:") + "pw@example.com/r" << true;
     QTest::newRow("an access token") << QByteArray("x: ghp_") + QByteArray(36, 'a') << true;
+    QTest::newRow("an AWS access key")
+        << "credentials: AKIA" + QByteArray(16, 'Q') + ':' + QByteArray(40, 'Q') << true;
     QTest::newRow("an address with a user") << QByteArray("x: ssh://git@github.com/a/b") << false;
     QTest::newRow("an address with a port") << QByteArray("x: https://192.168.1.10:8006") << false;
     QTest::newRow("a section") << QByteArray("secrets:\n  bundle: x") << false;

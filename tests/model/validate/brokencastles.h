@@ -49,6 +49,18 @@ inline QList<BrokenCastle> brokenCastles()
         u"aws-instance-type"_s,
         cloud + inCloud + u"groups.worker.cores = 16"_s,
         u"groups.worker.instanceType"_s);
+    row("a size that is misspelled",
+        u"aws-instance-type"_s,
+        cloud + inCloud + u"groups.worker.instanceType = t3.xlrage"_s,
+        u"groups.worker.instanceType"_s);
+    row("an instance type that is too small",
+        u"aws-instance-type"_s,
+        cloud + inCloud + u"groups.controlplane.instanceType = t3.micro"_s,
+        u"groups.controlplane.instanceType"_s);
+    row("access from the LAN alone",
+        u"aws-network"_s,
+        cloud + inCloud + u"providers.cloud.access = [192.168.1.0/24]"_s,
+        u"providers.cloud.access"_s);
     row("a VPC that is too large",
         u"aws-network"_s,
         cloud + inCloud + u"networks.lan.cidr = 192.168.0.0/15"_s,

@@ -65,7 +65,8 @@ QString ruleXml(const Rule &rule, bool isEgress)
         + fields({{"isEgress", isEgress ? u"true"_s : u"false"_s},
             {"ipProtocol", rule.protocol},
             {"fromPort", QString::number(rule.fromPort)},
-            {"toPort", QString::number(rule.toPort)}});
+            {"toPort", QString::number(rule.toPort)}})
+        + (rule.description.isEmpty() ? QString() : fields({{"description", rule.description}}));
 }
 
 Reply describeRules(Region &region, const Form &form)
@@ -89,7 +90,8 @@ Granted<QList<Rule>> rulesIn(Region &region, const Form &form)
         Rule rule {permission.text("IpProtocol"),
             isAll ? -1 : permission.text("FromPort").toInt(),
             isAll ? -1 : permission.text("ToPort").toInt(),
-            permission.text("IpRanges.1.CidrIp")};
+            permission.text("IpRanges.1.CidrIp"),
+            permission.text("IpRanges.1.Description") + permission.text("Groups.1.Description")};
         if (permission.has("Groups.1.GroupId")) {
             CASTELLO_EC2_TRY(
                 source, find(region, region.groups, permission.text("Groups.1.GroupId"), kNoGroup));

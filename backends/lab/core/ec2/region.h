@@ -54,7 +54,12 @@ struct Rule
     int fromPort = -1;
     int toPort = -1;
     QString source; ///< an IPv4 network, or the id of a group
-    friend bool operator==(const Rule &, const Rule &) = default;
+    QString description {}; ///< comes back in DescribeSecurityGroupRules, and is not compared
+    friend bool operator==(const Rule &a, const Rule &b)
+    {
+        return std::tie(a.protocol, a.fromPort, a.toPort, a.source)
+            == std::tie(b.protocol, b.fromPort, b.toPort, b.source);
+    }
 };
 
 struct Group : Thing

@@ -68,8 +68,8 @@ std::pair<ErrorCode, QString> meaningOf(Cause cause, const RefusedCall &call)
             Text::tr("AWS failed during %1; whether it was done has to be looked up.").arg(right)};
     case Cause::NoCapacity:
         return {ErrorCode::Conflict,
-            Text::tr("AWS has no such machine free in this zone; choose another zone or instance "
-                     "type, or try again later.")};
+            Text::tr("AWS has no such machine free in this zone; try again later, or choose "
+                     "another instance type.")};
     case Cause::Quota:
         return {ErrorCode::Conflict,
             Text::tr("A quota of this AWS account in %1 is used up; ask for more under Service "

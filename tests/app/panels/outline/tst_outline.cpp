@@ -46,6 +46,7 @@ private Q_SLOTS:
     void cleanup();
     void showsTheWholeCastle();
     void putsAGroupOnSeveralHostsBelowTheirProvider();
+    void putsTheMachinesOfAReplicaBelowItsCloud();
     void marksWhatAProblemIsAbout();
     void keepsRowsThroughEdits();
     void movesAGroupToAnotherHost();
@@ -104,6 +105,18 @@ void TestOutline::showsTheWholeCastle()
         u"  ephemeral-castle"_s,
         u"  tazlab-k8s"_s};
     QCOMPARE(lines(outlineOfText(test::sampleCastleText())), expected);
+}
+
+void TestOutline::putsTheMachinesOfAReplicaBelowItsCloud()
+{
+    const CastleDocument document = CastleDocument::fromText(test::sampleCastleText().replace(
+        "\nproviders:\n", "\nproviders:\n  cloud: {type: aws, region: eu-central-1}\n"));
+    LiveState live;
+    live.setCloud(u"cloud"_s);
+    const QStringList shown = lines(outlineOf(document.castle().value(), {}, live));
+    QCOMPARE(
+        shown.sliced(1, 3), (QStringList {u"  cloud"_s, u"    a"_s, u"      controlplane ×3"_s}));
+    QCOMPARE(shown.sliced(11, 3), (QStringList {u"  home"_s, u"    pve"_s, u"  lan"_s}));
 }
 
 void TestOutline::putsAGroupOnSeveralHostsBelowTheirProvider()

@@ -196,6 +196,52 @@ private Q_SLOTS:
         QCOMPARE(stage.inventory(), Inventory());
     }
 
+    void aResizeBeyondTheQuotaIsToldBeforeAMachineIsStopped()
+    {
+        AwsStage stage(small());
+        QCOMPARE(failureOf(stage), QString());
+        stage.region.habits.vcpuQuota = 6;
+        stage.castle.groups[0].memory = Mebibytes::fromGibibytes(8);
+        QVERIFY(!findingsOf(stage).contains(u"--desired-value"));
+        stage.castle.groups[0].cores = 8;
+        CASTELLO_SAYS(findingsOf(stage), u"--desired-value 12");
+    }
+
+    void narrowerAccessTakesTheOldNetworksOutAndLeavesAPersonsRule()
+    {
+        AwsStage stage(small());
+        QCOMPARE(failureOf(stage), QString());
+        std::ranges::find(stage.region.groups, u"machines"_s, &lab::ec2::Group::name)
+            ->ingress.append({u"tcp"_s, 22, 22, u"192.0.2.0/24"_s});
+        std::get<AwsSettings>(stage.castle.providers[u"cloud"_s]).access
+            = {parsed<Cidr>(u"198.51.100.0/24"_s)};
+        CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.notes.join(u'\n'),
+            u"open to 198.51.100.0/24 only");
+        QCOMPARE(failureOf(stage), QString());
+        QSet<QString> admitted;
+        for (const lab::ec2::Group &group : std::as_const(stage.region.groups)) {
+            for (const lab::ec2::Rule &rule : group.ingress) {
+                if (rule.source.contains(u'/')) {
+                    admitted << u"%1 %2"_s.arg(rule.source).arg(rule.fromPort);
+                }
+            }
+        }
+        QCOMPARE(admitted,
+            (QSet {u"198.51.100.0/24 50000"_s, u"198.51.100.0/24 6443"_s, u"192.0.2.0/24 22"_s}));
+    }
+
+    void armInstancesBootTheImageForArm()
+    {
+        AwsStage stage(small());
+        std::get<AwsSettings>(stage.castle.providers[u"cloud"_s]).architecture
+            = Architecture::Arm64;
+        QCOMPARE(failureOf(stage), QString());
+        QCOMPARE(stage.inventory().value(u"t4g.medium"_s), 1);
+        std::get<AwsSettings>(stage.castle.providers[u"cloud"_s]).architecture
+            = Architecture::Amd64;
+        CASTELLO_SAYS(failureOf(stage), u"is an arm64 instance");
+    }
+
     void aSoldOutTypeIsToldAndTheNextDeployGoesOn()
     {
         AwsStage stage(small());

@@ -51,11 +51,11 @@ public:
     {
         const SitePointer source = at(from);
         const SitePointer target = at(to);
-        if (const auto may = wait(checkMove(source, target, false, {})); !may) {
+        if (const auto may = wait(checkMove(source, target, isWithoutData, {})); !may) {
             return may.error().toString();
         }
         for (;; --stages) {
-            const auto next = wait(nextOfMove(source, target, false, {}));
+            const auto next = wait(nextOfMove(source, target, isWithoutData, {}));
             if (!next || next->stage == MoveStage::Done || stages == 0) {
                 return !next ? next.error().toString() : next->planned ? u"not done"_s : QString();
             }
@@ -71,6 +71,8 @@ public:
             }
         }
     }
+
+    bool isWithoutData = false;
 
 private:
     static Castle castleWith(const QString &target)
@@ -165,6 +167,32 @@ private Q_SLOTS:
         CASTELLO_SAYS(stage.move({}, kCloud), u"cannot move");
         QCOMPARE(stage.answering(u"shop"_s), 2);
         QVERIFY(stage.universe.cloud.things().isEmpty());
+    }
+
+    void withoutDataNoVolumeIsRestoredAndTheListAtHomeStays()
+    {
+        MovingStage stage;
+        QCOMPARE(failureOf(stage, Plan::Purpose::Destroy), QString()); // which lists them
+        QCOMPARE(failureOf(stage), QString());
+        stage.isWithoutData = true;
+        QCOMPARE(stage.move({}, kCloud), QString());
+        QVERIFY(stage.universe.world.vms.empty());
+        QCOMPARE(stage.answering(u"shop"_s), 2);
+        const QList<KeptVolume> atHome = loadVolumeList(*stage.at({}))->volumes;
+        QCOMPARE(atHome.size(), 2);
+        for (const KeptVolume &volume : loadVolumeList(*stage.at(kCloud))->volumes) {
+            QVERIFY(!std::ranges::contains(atHome, volume.volume, &KeptVolume::volume));
+        }
+        const MoveOutlook back
+            = stage.wait(checkMove(stage.at(kCloud), stage.at({}), false, {})).value();
+        QCOMPARE(back.forgotten.size(), 2);
+    }
+
+    void aHintNamesTheReplicasOwnList()
+    {
+        MovingStage stage;
+        CASTELLO_SAYS(
+            displacedText(stage.at(kCloud)->castle, {}), u"at-cloud/bootstrap/volumes.yaml");
     }
 
     void aReplicaThatLivesIsNotOverwritten()
