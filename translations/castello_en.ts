@@ -14296,10 +14296,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Delete %3; then a deploy begins empty, and a move brings the data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>AWS has no such machine free in this zone; try again later, or choose another instance type.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14320,7 +14316,15 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is switched off and has its data. To give up the move: %2, then %3.</source>
+        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. If that cluster is destroyed, delete that file. If it lives, delete %3: then a deploy begins empty, and a move brings the data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is switched off and has its data. To give up the move: %2, delete %3 if it is there, then %4.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

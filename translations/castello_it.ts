@@ -14290,7 +14290,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>%1 is an %2 instance, and cannot become a %3. Write the old architecture again; add a group with that instanceType, then take the old one out</source>
-        <translation>%1 è un’istanza %2 e non può diventare una %3. Riscrivi la vecchia architettura; aggiungi un gruppo con quell’instanceType, poi togli il vecchio</translation>
+        <translation>%1 è un’istanza %2 e non può diventare di tipo %3. Riscrivi la vecchia architettura; aggiungi un gruppo con quell’instanceType, poi togli il vecchio</translation>
     </message>
     <message>
         <source>the APIs of Talos and Kubernetes will be open to the internet</source>
@@ -14302,7 +14302,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
-        <translation>Scrivi fino a %1 zone con le loro lettere: [a, b, c] in zones, [%2/a] negli hosts di un gruppo</translation>
+        <translation>Scrivi fino a %1 zone con le loro lettere: [a, b, c] in zones, [%2/a] nella chiave hosts di un gruppo</translation>
     </message>
     <message>
         <source>%1 has too little memory for Talos; take a larger instance type</source>
@@ -14311,10 +14311,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>AWS sees your public address, so private networks alone would lock you out; add that address, like 203.0.113.7/32</source>
         <translation>AWS vede il tuo indirizzo pubblico, quindi con sole reti private resteresti chiuso fuori; aggiungi quell’indirizzo, ad esempio 203.0.113.7/32</translation>
-    </message>
-    <message>
-        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. Delete %3; then a deploy begins empty, and a move brings the data</source>
-        <translation>il volume di %1 è in uso in un altro cluster di questo castello, come dice %2, e due cluster ne mescolerebbero i backup. Elimina %3; così un deploy parte da volumi vuoti e uno spostamento porta i dati</translation>
     </message>
     <message>
         <source>AWS has no such machine free in this zone; try again later, or choose another instance type.</source>
@@ -14337,8 +14333,16 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 aveva altri volumi per %2. Vengono tolti dal suo elenco e non ripristinati; i loro backup restano nel bucket.</translation>
     </message>
     <message>
-        <source>%1 is switched off and has its data. To give up the move: %2, then %3.</source>
-        <translation>%1 è spento e ha i suoi dati. Per rinunciare allo spostamento: %2, poi %3.</translation>
+        <source>the volume of %1 lives in another cluster of this castle, as %2 says, and two clusters would mix its backups. If that cluster is destroyed, delete that file. If it lives, delete %3: then a deploy begins empty, and a move brings the data</source>
+        <translation>il volume di %1 è in uso in un altro cluster di questo castello, come dice %2, e due cluster ne mescolerebbero i backup. Se quel cluster è stato distrutto, elimina quel file. Se è in funzione, elimina %3: così un deploy parte da volumi vuoti e uno spostamento porta i dati</translation>
+    </message>
+    <message>
+        <source>%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.</source>
+        <translation>%1 non ha macchine. Viene fatto il deploy di %2, e ciò che resta di %1 viene distrutto.</translation>
+    </message>
+    <message>
+        <source>%1 is switched off and has its data. To give up the move: %2, delete %3 if it is there, then %4.</source>
+        <translation>%1 è spento e ha i suoi dati. Per rinunciare allo spostamento: %2, elimina %3 se c’è, poi %4.</translation>
     </message>
 </context>
 <context>

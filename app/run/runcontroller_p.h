@@ -40,7 +40,7 @@ public:
     void plan(Plan::Purpose purpose, Then then);
     void run();
     void resetLab(bool deploysThen);
-    void failToPlan(Error error, const QList<Diagnostic> &findings = {});
+    void failToPlan(Error error, QList<Diagnostic> findings = {});
     void planned(const Result<PlanResult> &result, const JobSite &site, Then then);
     void ranTo(const Result<RunResult> &result, const Plan &plan, const JobSite &site);
     void showEnd(const Result<RunResult> &result, const Plan &plan, const JobSite &site);

@@ -22,6 +22,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+QString atSite(const JobSite &site, const QString &text)
+{
+    return suggestedAt(providerArgument(site.place == Place::Lab,
+                           site.castle.replica.value_or(Replica()).provider),
+        text);
+}
+
+RunReport atSite(const JobSite &site, RunReport report)
+{
+    for (QString *text : {&report.summary, &report.remains, &report.remedy}) {
+        *text = atSite(site, *text);
+    }
+    return report;
+}
+
 /// Of a castle at a place. Another name is another castle: the VMs carry it.
 QString identityOf(const Castle &castle, Place place)
 {
@@ -231,9 +246,12 @@ void RunController::Private::plan(Plan::Purpose purpose, Then then)
     });
 }
 
-void RunController::Private::failToPlan(Error error, const QList<Diagnostic> &findings)
+void RunController::Private::failToPlan(Error error, QList<Diagnostic> findings)
 {
     error.message = suggestedAt(q->providerArgument(), error.message);
+    for (Diagnostic &finding : findings) {
+        finding.detail = suggestedAt(q->providerArgument(), finding.detail);
+    }
     live->outdatePlan();
     plannedCastle = {}; // so that every edit takes back what is said here
     live->setPlanFailure(PlanFailure {error.toString(), findings});
@@ -316,13 +334,15 @@ void RunController::Private::run()
     site->castle = plannedCastle;
     runText = session->text();
     JobListener listener;
-    listener.onEvents = [this](const QList<RunEvent> &events) {
+    listener.onEvents = [this, site = *site](QList<RunEvent> events) {
+        for (RunEvent &event : events) {
+            event.message = atSite(site, event.message);
+            if (event.error) {
+                event.error->message = atSite(site, event.error->message);
+            }
+        }
         engine.tell(q, [this, events] {
-            for (RunEvent event : events) {
-                event.message = suggestedAt(q->providerArgument(), event.message);
-                if (event.error) {
-                    event.error->message = suggestedAt(q->providerArgument(), event.error->message);
-                }
+            for (const RunEvent &event : events) {
                 live->handle(event);
             }
         });
@@ -376,20 +396,14 @@ void RunController::Private::showEnd(
     reported = identityOf(site.castle, site.place);
     lookForUnfinishedRun();
     if (!result) {
-        Q_EMIT q->runEnded(reportOn(plan, result.error()));
+        Q_EMIT q->runEnded(atSite(site, reportOn(plan, result.error())));
     } else if (!result->outcome) {
         Q_EMIT q->runEnded(worldHasChanged(plan));
         if (isShown) {
             Q_EMIT q->planReady(result->now->plan);
         }
     } else {
-        RunReport report = reportOn(plan, *result, site.place);
-        const QString provider = castello::providerArgument(
-            site.place == Place::Lab, site.castle.replica.value_or(Replica()).provider);
-        for (QString *text : {&report.summary, &report.remains, &report.remedy}) {
-            *text = suggestedAt(provider, *text);
-        }
-        Q_EMIT q->runEnded(report);
+        Q_EMIT q->runEnded(atSite(site, reportOn(plan, *result, site.place)));
     }
 }
 

@@ -109,8 +109,11 @@ Async<MoveOutlook> checkMove(
                      "bucket. Add it and deploy, or move with --without-data and lose them")
                 .arg(source->castle.name));
     }
-    MoveOutlook outlook {leaving.plan.isEmpty() && arriving.plan.isEmpty(),
-        carriesData(*source, *target) && !isWithoutData};
+    const qsizetype left = leaving.cluster->ownership.ours.size();
+    MoveOutlook outlook {.hasArrived = leaving.plan.isEmpty() && arriving.plan.isEmpty(),
+        .canGoBack = left >= machinesOf(source->castle).size(),
+        .isSourceEmpty = left == 0,
+        .carriesData = carriesData(*source, *target) && !isWithoutData};
     if (outlook.carriesData && arriving.cluster->ownership.ours.isEmpty()) {
         outlook.forgotten = claimsReplaced(arriving.cluster->world.volumes.list, volumes);
     }

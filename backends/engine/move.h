@@ -25,7 +25,9 @@ struct MoveStep
 /// What a person has to know before the first stage.
 struct MoveOutlook
 {
-    bool hasArrived = false; ///< nothing is left at the source
+    bool hasArrived = false; ///< nothing is left to do at either place
+    bool canGoBack = false; ///< the source still has all its machines
+    bool isSourceEmpty = false;
     bool carriesData = false;
     QStringList
         forgotten {}; ///< claims whose volumes the target lists, and will not restore any more

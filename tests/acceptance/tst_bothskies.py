@@ -87,6 +87,10 @@ class BothSkies(SampleCase):
         self.castello("destroy", "--yes", *IN_THE_CLOUD)
         self.assertEqual(self.bench.control(request="status")["aws"], [])
         self.castello("plan", *on_lab())
+        self.ok(self.bench.lab("aws", "sold-out", "t3.xlarge"))
+        stuck = self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err
+        self.assertRegex(stuck, "“castello destroy FILE --provider lab/cloud --without-data”.*at-cloud.*“castello deploy FILE --provider lab”")
+        self.castello("set", "groups.worker.instanceType", "t3a.xlarge")
         self.assertIn("lives as tazlab-cloud", self.castello("move", "--to", "cloud", "--yes", *on_lab()).out)
         self.assertNotIn("switched off", self.castello("move", "--to", "cloud", *on_lab()).out)
         self.assertEqual({vm["host"] for vm in self.bench.control(request="status")["vms"]}, {"eu-central-1a"})

@@ -10,6 +10,7 @@
 #include "model/base/text.h"
 #include "model/text/suggestions.h"
 
+#include <QDir>
 #include <QJsonArray>
 
 namespace castello::cli {
@@ -61,7 +62,10 @@ QString headingOf(
 void showOutlook(
     const Console &console, const MoveOutlook &outlook, const Site &source, const Site &target)
 {
-    console.print((outlook.carriesData
+    console.print((outlook.isSourceEmpty
+            ? Text::tr(
+                  "%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.")
+            : outlook.carriesData
             ? Text::tr("%1 is backed up and switched off, and its applications are away until %2 "
                        "has restored the data. It is destroyed once they are healthy there.")
             : Text::tr("%1 is switched off without a last backup, and destroyed once the "
@@ -83,9 +87,12 @@ QString providerOf(const Site &site)
 /// For a move that is held up while the source is off.
 QString wayBack(const Site &source, const Site &target)
 {
-    return Text::tr("%1 is switched off and has its data. To give up the move: %2, then %3.")
+    return Text::tr("%1 is switched off and has its data. To give up the move: %2, delete %3 if it "
+                    "is there, then %4.")
         .arg(source.castle.name,
             suggestedAt(providerOf(target), u"“castello destroy FILE --without-data”"_s),
+            QDir::toNativeSeparators(
+                QDir(target.filesFolder).filePath(ownFile(target.castle, kVolumeListFile))),
             suggestedAt(providerOf(source), u"“castello deploy FILE”"_s));
 }
 
@@ -151,7 +158,8 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         !consent) {
         co_return std::unexpected(consent.error());
     }
-    for (std::optional<MoveStage> done;;) {
+    // Where nobody was asked, no stage may run.
+    for (auto done = outlook.hasArrived ? std::optional(MoveStage::Clearing) : std::nullopt;;) {
         CASTELLO_CO_TRY(next, nextOfMove(source, target, arguments.isWithoutData, stop));
         if (next.stage == MoveStage::Done) {
             break;
@@ -171,7 +179,7 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
                 &there,
                 stop));
         if (!isComplete) {
-            if (next.stage == MoveStage::Arrival) {
+            if (next.stage == MoveStage::Arrival && outlook.canGoBack) {
                 Console(console->isJson()).note(wayBack(*source, *target)); // names two places
             }
             co_return 1;

@@ -16,7 +16,6 @@ using namespace Qt::StringLiterals;
 
 Async<int> rehearse(Arguments arguments, const Console *console, std::stop_token stop)
 {
-
     const QString path = arguments.positional.value(0, u":/samples/tazlab.castle.yaml"_s);
     auto opened = openCastle(path, *console);
     if (!opened) {

@@ -56,7 +56,7 @@ Async<QList<Diagnostic>> preflight(ClusterPointer cluster, Plan plan, std::stop_
     if (error) {
         co_return std::unexpected(*error);
     }
-    QList<Diagnostic> distinct; // new and changed machines may lack the same quota
+    QList<Diagnostic> distinct; // new and changed machines may lack the same
     std::ranges::copy_if(findings,
         std::back_inserter(distinct),
         [&distinct](const Diagnostic &finding) { return !distinct.contains(finding); });

@@ -115,8 +115,9 @@ Result<void> requireOwnVolumes(const Site &site, const ObservedVolumes &seen)
             if (std::ranges::contains(other.volumes, kept.volume, &KeptVolume::volume)) {
                 return failure(ErrorCode::Conflict,
                     Text::tr("the volume of %1 lives in another cluster of this castle, as %2 "
-                             "says, and two clusters would mix its backups. Delete %3; then a "
-                             "deploy begins empty, and a move brings the data")
+                             "says, and two clusters would mix its backups. If that cluster is "
+                             "destroyed, delete that file. If it lives, delete %3: then a deploy "
+                             "begins empty, and a move brings the data")
                         .arg(kept.claim,
                             QDir::toNativeSeparators(path),
                             QDir::toNativeSeparators(volumeListPath(site))));

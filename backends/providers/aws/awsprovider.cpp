@@ -129,10 +129,9 @@ public:
         return checkReadiness(m_at, created, stop);
     }
 
-    Async<QList<Diagnostic>> preflightChanges(
-        QList<Machine> changed, std::stop_token stop) const override
+    Async<QList<Diagnostic>> preflightChanges(QList<Machine>, std::stop_token stop) const override
     {
-        return checkTypes(m_at, changed, stop);
+        return checkResize(m_at, stop);
     }
 
     Async<StepResult> perform(

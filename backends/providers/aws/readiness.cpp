@@ -29,17 +29,9 @@ Diagnostic obstacle(
 }
 
 /// Instances of other people count against it, too; then the launch says so.
-Async<void> checkQuota(TenancyPointer at, QList<Diagnostic> *findings, std::stop_token stop)
+Async<void> checkQuota(
+    TenancyPointer at, QStringList running, QList<Diagnostic> *findings, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(vms, lookAtVms(at, false, stop));
-    QStringList running;
-    for (const Machine &machine : machinesOf(at->castle)) {
-        running.append(instanceTypeOf(awsOf(at->castle), machine));
-        vms.removeIf([&machine](const ObservedVm &vm) { return vm.createdAs == machine.id.uuid; });
-    }
-    for (const ObservedVm &leaving : std::as_const(vms)) { // they go when the others are there
-        running += leaving.isRunning ? QStringList {leaving.aws.instanceType} : QStringList();
-    }
     QStringList names = running;
     names.removeDuplicates();
     CASTELLO_CO_TRY(types, instanceTypes(at->client, names, stop));
@@ -62,6 +54,35 @@ Async<void> checkQuota(TenancyPointer at, QList<Diagnostic> *findings, std::stop
             Text::tr("ask for more: aws service-quotas request-service-quota-increase --region %1 "
                      "--service-code ec2 --quota-code %2 --desired-value %3")
                 .arg(at->client.region(), kStandardVcpuQuota, QString::number(needed))));
+    }
+    co_return {};
+}
+
+QStringList typesOf(const Tenancy &at, const QList<Machine> &machines)
+{
+    QStringList types;
+    for (const Machine &machine : machines) {
+        types.append(instanceTypeOf(awsOf(at.castle), machine));
+    }
+    return types;
+}
+
+Async<void> checkOfferings(
+    TenancyPointer at, QList<Machine> machines, QList<Diagnostic> *findings, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(offered, offerings(at->client, typesOf(*at, machines), stop));
+    QList<Offering> seen = offered;
+    for (const Machine &machine : std::as_const(machines)) {
+        const Offering wish {
+            instanceTypeOf(awsOf(at->castle), machine), at->client.region() + machine.host.host};
+        if (!seen.contains(wish)) {
+            seen.append(wish);
+            findings->append(obstacle(*at,
+                u"instance-type"_s,
+                Text::tr("%1 has no instances of type %2").arg(wish.zone, wish.instanceType),
+                Text::tr(
+                    "name other zones for the provider, or another instanceType for the group")));
+        }
     }
     co_return {};
 }
@@ -89,38 +110,15 @@ Async<QList<Diagnostic>> checkReadiness(
     for (Diagnostic &finding : findings) {
         finding.severity = Severity::Warning;
     }
-    CASTELLO_CO_TRY(ofTypes, checkTypes(at, created, stop));
-    co_return findings + ofTypes;
-}
-
-Async<QList<Diagnostic>> checkTypes(
-    TenancyPointer at, QList<Machine> machines, std::stop_token stop)
-{
-    QList<Diagnostic> findings;
-    QStringList types;
-    QList<Offering> needed;
-    for (const Machine &machine : std::as_const(machines)) {
-        types.append(instanceTypeOf(awsOf(at->castle), machine));
-        if (const Offering wish {types.last(), at->client.region() + machine.host.host};
-            !needed.contains(wish)) {
-            needed.append(wish);
-        }
-    }
-    CASTELLO_CO_TRY(offered, offerings(at->client, types, stop));
-    for (const Offering &wish : std::as_const(needed)) {
-        if (!offered.contains(wish)) {
-            findings.append(obstacle(*at,
-                u"instance-type"_s,
-                Text::tr("%1 has no instances of type %2").arg(wish.zone, wish.instanceType),
-                Text::tr(
-                    "name other zones for the provider, or another instanceType for the group")));
-        }
-    }
+    CASTELLO_CO_CHECK(checkOfferings(at, created, &findings, stop));
     if (hasErrors(findings)) {
         co_return findings;
     }
-    for (const Offering &wish : std::as_const(needed)) {
-        const auto image = co_await talosImageFor(at, wish.instanceType, stop);
+    QStringList running = typesOf(*at, created);
+    QStringList types = running;
+    types.removeDuplicates();
+    for (const QString &type : std::as_const(types)) {
+        const auto image = co_await talosImageFor(at, type, stop);
         if (!image && image.error().code != ErrorCode::NotFound) {
             co_return std::unexpected(image.error());
         }
@@ -129,7 +127,23 @@ Async<QList<Diagnostic>> checkTypes(
             break;
         }
     }
-    CASTELLO_CO_CHECK(checkQuota(at, &findings, stop));
+    // Machines are made before others go or are resized.
+    CASTELLO_CO_TRY(vms, lookAtVms(at, false, stop));
+    for (const ObservedVm &vm : std::as_const(vms)) {
+        running += vm.isRunning ? QStringList {vm.aws.instanceType} : QStringList();
+    }
+    CASTELLO_CO_CHECK(checkQuota(at, running, &findings, stop));
+    co_return findings;
+}
+
+Async<QList<Diagnostic>> checkResize(TenancyPointer at, std::stop_token stop)
+{
+    const QList<Machine> machines = machinesOf(at->castle);
+    QList<Diagnostic> findings;
+    CASTELLO_CO_CHECK(checkOfferings(at, machines, &findings, stop));
+    if (findings.isEmpty()) {
+        CASTELLO_CO_CHECK(checkQuota(at, typesOf(*at, machines), &findings, stop));
+    }
     co_return findings;
 }
 

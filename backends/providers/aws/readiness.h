@@ -11,8 +11,8 @@ namespace castello::aws {
 [[nodiscard]] Async<QList<Diagnostic>> checkReadiness(
     TenancyPointer at, QList<Machine> created, std::stop_token stop);
 
-/// What would fail if these machines got their instance types: offerings, images, quota.
-[[nodiscard]] Async<QList<Diagnostic>> checkTypes(
-    TenancyPointer at, QList<Machine> machines, std::stop_token stop);
+/// The same if machines got other instance types. That comes last in a run, when the castle has
+/// just its own machines.
+[[nodiscard]] Async<QList<Diagnostic>> checkResize(TenancyPointer at, std::stop_token stop);
 
 } // namespace castello::aws

@@ -97,7 +97,7 @@ void checkVpc(const Castle &replica, Findings &findings)
 QString objectionTo(const QString &type, const Machine &machine)
 {
     static const QRegularExpression form(
-        u"\\A[a-z][a-z0-9-]*\\.(nano|micro|small|medium|[0-9]*x?large|metal(-[0-9]+xl)?)\\z"_s);
+        u"\\A[a-z][a-z0-9-]*\\.(nano|micro|small|medium|large|[0-9]*xlarge|metal(-[0-9]+xl)?)\\z"_s);
     if (type.isEmpty()) {
         return Text::tr("Castello chooses instance types up to 8 cores and 32GiB; name one "
                         "for %1, like m7i.4xlarge")

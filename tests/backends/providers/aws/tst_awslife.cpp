@@ -207,6 +207,17 @@ private Q_SLOTS:
         CASTELLO_SAYS(findingsOf(stage), u"--desired-value 12");
     }
 
+    void machinesThatGoLeaveTheirQuotaToOneThatGrows()
+    {
+        AwsStage stage(small().workers(3));
+        stage.region.habits.vcpuQuota = 14;
+        QCOMPARE(failureOf(stage), QString());
+        stage.castle.groups[1].count = 1;
+        stage.castle.groups[1].cores = 8;
+        QVERIFY(!findingsOf(stage).contains(u"--desired-value"));
+        QCOMPARE(failureOf(stage), QString());
+    }
+
     void narrowerAccessTakesTheOldNetworksOutAndLeavesAPersonsRule()
     {
         AwsStage stage(small());

@@ -145,6 +145,23 @@ private Q_SLOTS:
         CASTELLO_SAYS(failureOf(stage), u"lives in another cluster");
     }
 
+    void givingUpAsTheManualSaysBringsHomeBackWithItsData()
+    {
+        MovingStage stage;
+        QCOMPARE(stage.move({}, kCloud, 2), u"not done"_s);
+        QVERIFY(stage.wait(checkMove(stage.at({}), stage.at(kCloud), false, {})).value().canGoBack);
+        const QString list = stage.at(kCloud)->filesFolder + u"/at-cloud/bootstrap/volumes.yaml"_s;
+        QVERIFY(stage.destroyWithoutData());
+        stage.at({});
+        CASTELLO_SAYS(failureOf(stage), u"If that cluster is destroyed, delete that file");
+        QVERIFY(QFile::remove(list));
+        QCOMPARE(failureOf(stage), QString());
+        QCOMPARE(stage.answering(u"shop"_s), 2);
+        QCOMPARE(stage.move({}, kCloud), QString());
+        QVERIFY(
+            !stage.wait(checkMove(stage.at({}), stage.at(kCloud), false, {})).value().canGoBack);
+    }
+
     void aRestoreDoesNotChooseTheOtherClustersBackup()
     {
         MovingStage stage;
