@@ -47,6 +47,7 @@ target_sources(castello_app PRIVATE
     cli/writefiles.cpp
     import/importfiles.cpp
     import/importjob.cpp
+    qttexts.cpp
     startup.cpp
     tlsselftest.cpp
 )

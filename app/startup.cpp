@@ -8,6 +8,8 @@
 #include <QTranslator>
 
 #ifdef Q_OS_LINUX
+#include <QLibraryInfo>
+
 #include <malloc.h>
 #endif
 
@@ -37,6 +39,11 @@ void prepareApplication(QCoreApplication &application, const QString &language)
     QLoggingCategory::setFilterRules(u"default.debug=false\nqt.grpc*=false"_s);
     const QLocale locale = language.isEmpty() ? QLocale() : QLocale(language);
     QLocale::setDefault(locale);
+    auto *ofQt = new QTranslator(&application); // its file dialog; the rest is in qttexts.cpp too
+    if (ofQt->load(
+            locale, u"qtbase"_s, u"_"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
+        QCoreApplication::installTranslator(ofQt);
+    }
     auto *translator = new QTranslator(&application);
     // English is a translation too: it has the plural forms.
     if (translator->load(locale, u"castello"_s, u"_"_s, u":/i18n"_s)

@@ -98,6 +98,102 @@
     </message>
 </context>
 <context>
+    <name>QAbstractSpinBox</name>
+    <message>
+        <source>&amp;Select All</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Step up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Step &amp;down</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>QLineEdit</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select All</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>QPlatformTheme</name>
+    <message>
+        <source>OK</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>QWidgetTextControl</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy &amp;Link Location</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select All</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>ZoomBar</name>
     <message>
         <source>Zoom</source>
@@ -1187,15 +1283,19 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>They run in the lab only: choose it as the provider, and deploy there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Failure drills</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Lose etcd and recover</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab plays no drills in a cloud.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2275,10 +2375,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the machines of a network have the same</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>some machines have it, and all get it</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2719,6 +2815,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>it is not there; bring it back, or take it out of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machines of a network share this value</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3247,6 +3347,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Lab as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (real account)</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4596,10 +4700,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>an address, authority or login of a source that is none</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>a release with a known fault</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4680,11 +4780,15 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a region or zones that are none</source>
+        <source>machines in a cloud and elsewhere</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>machines in a cloud and elsewhere</source>
+        <source>an invalid region or zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an invalid address, authority or login of a source</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7255,14 +7359,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 to take the snapshot</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 did not take the snapshot; run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>etcd to come up on %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8655,10 +8751,6 @@ After: %2</source>
     </message>
     <message>
         <source>the storage %1 of the template %2 cannot hold linked clones (%3)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10961,10 +11053,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn enters the host&apos;s iscsid</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Longhorn is untested with this contract; v1.13 is the safe choice.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -10982,10 +11070,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Flux met an encrypted file, and its Kustomization has no spec.decryption; “castello identity cluster FILE” says how the castle&apos;s get one. Give your own the provider sops and the Secret sops-age</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; install yours with “castello kubeconfig FILE”, then deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11504,10 +11588,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The import was stopped</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>discovery is off, so only those are known that the talosconfig names; add the others with “talosctl config node”</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12274,10 +12354,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>begin with so many of the last; -1 is all, 100 if not said</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>of the container&apos;s run before this one</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12739,10 +12815,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Log of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Drills run in the lab only</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13841,10 +13913,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>left out: Services of type LoadBalancer, but for the ingress, stay pending</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>ports 80 and 443 of that balancer, open to the internet; applications see its address, not the visitor&apos;s</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13998,10 +14066,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 still lacks %2 after installing %3; look at its console</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the deploy has waited in vain for %1; look at its console, and deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14172,10 +14236,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>For a replica: choose %1 as the provider</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>name a provider of the castle with --to</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14224,14 +14284,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. It is destroyed once they are healthy there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>that is left to do although it was run, so the move stops here; run it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Done: the castle lives as %1.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14253,10 +14305,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 and move again; or, if that data is not needed, destroy %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle lives at %1 together, and a command works on all of it; leave --provider out</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14325,6 +14373,74 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 is switched off and has its data. To give up the move: %2, delete %3 if it is there, then %4.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS cloud</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To rehearse a replica, choose “Lab as %1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The replica at %1 is shown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API by load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>left out: Services of type LoadBalancer, except the ingress, stay pending</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn needs the host&apos;s iscsid</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to receive the snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not accept the snapshot; run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the deploy has waited in vain for %1; look at the machine&apos;s console, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; get access with “castello kubeconfig FILE”, install yours, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that has linked clones</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>discovery is off, so only the machines that the talosconfig names are known; add the others with “talosctl config node”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>how many of the latest to show first; -1 is all, 100 if not said</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they are healthy there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this is still pending although it ran, so the move stops here; run it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle spans %1, and a command works on all of it; leave --provider out</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

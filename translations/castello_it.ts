@@ -98,6 +98,102 @@
     </message>
 </context>
 <context>
+    <name>QAbstractSpinBox</name>
+    <message>
+        <source>&amp;Select All</source>
+        <translation>&amp;Seleziona tutto</translation>
+    </message>
+    <message>
+        <source>&amp;Step up</source>
+        <translation>&amp;Aumenta</translation>
+    </message>
+    <message>
+        <source>Step &amp;down</source>
+        <translation>&amp;Diminuisci</translation>
+    </message>
+</context>
+<context>
+    <name>QLineEdit</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>&amp;Annulla</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>&amp;Ripeti</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>&amp;Taglia</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Copia</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Incolla</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Elimina</translation>
+    </message>
+    <message>
+        <source>Select All</source>
+        <translation>Seleziona tutto</translation>
+    </message>
+</context>
+<context>
+    <name>QPlatformTheme</name>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annulla</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Chiudi</translation>
+    </message>
+</context>
+<context>
+    <name>QWidgetTextControl</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>&amp;Annulla</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>&amp;Ripeti</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>&amp;Taglia</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Copia</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Link Location</source>
+        <translation>Copia l’indirizzo del co&amp;llegamento</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Incolla</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Elimina</translation>
+    </message>
+    <message>
+        <source>Select All</source>
+        <translation>Seleziona tutto</translation>
+    </message>
+</context>
+<context>
     <name>ZoomBar</name>
     <message>
         <source>Zoom</source>
@@ -1189,16 +1285,20 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Il lab provoca un guasto e dopo un po&apos; lo ripara. Nulla di reale viene toccato.</translation>
     </message>
     <message>
-        <source>They run in the lab only: choose it as the provider, and deploy there.</source>
-        <translation>Si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
-    </message>
-    <message>
         <source>Failure drills</source>
         <translation>Esercitazioni</translation>
     </message>
     <message>
         <source>Lose etcd and recover</source>
         <translation>Perdi etcd e recupera</translation>
+    </message>
+    <message>
+        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
+        <translation>Le esercitazioni si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
+    </message>
+    <message>
+        <source>The lab plays no drills in a cloud.</source>
+        <translation>Il lab non svolge esercitazioni in un cloud.</translation>
     </message>
 </context>
 <context>
@@ -1468,7 +1568,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Re&amp;load, dropping mine</source>
-        <translation>&amp;Ricarica, scartando la mia</translation>
+        <translation>&amp;Ricarica, scartando il mio</translation>
     </message>
     <message>
         <source>Re&amp;load</source>
@@ -2279,7 +2379,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>nessun file lo dice</translation>
     </message>
     <message>
-        <source>the machines of a network have the same</source>
+        <source>the machines of a network share this value</source>
         <translation>le macchine di una rete hanno lo stesso valore</translation>
     </message>
     <message>
@@ -3252,6 +3352,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Lab as %1</source>
         <translation>Lab come %1</translation>
+    </message>
+    <message>
+        <source>%1 (real account)</source>
+        <translation>%1 (account reale)</translation>
     </message>
 </context>
 <context>
@@ -4602,7 +4706,7 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>una patch con un campo che in questo contratto è sostituito da un documento</translation>
     </message>
     <message>
-        <source>an address, authority or login of a source that is none</source>
+        <source>an invalid address, authority or login of a source</source>
         <translation>un indirizzo, una CA o credenziali non validi in una sorgente</translation>
     </message>
     <message>
@@ -4686,7 +4790,7 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>un Talos troppo vecchio, o senza accesso a internet</translation>
     </message>
     <message>
-        <source>a region or zones that are none</source>
+        <source>an invalid region or zone</source>
         <translation>una regione o zone che non esistono</translation>
     </message>
     <message>
@@ -7263,11 +7367,11 @@ Dopo: %2</translation>
         <translation>%1 non è ritornata dopo la cancellazione dei suoi dati di etcd; guarda la sua console, poi esegui di nuovo questo comando</translation>
     </message>
     <message>
-        <source>%1 to take the snapshot</source>
+        <source>%1 to receive the snapshot</source>
         <translation>in attesa che %1 riceva lo snapshot</translation>
     </message>
     <message>
-        <source>%1 did not take the snapshot; run this again</source>
+        <source>%1 did not accept the snapshot; run this again</source>
         <translation>%1 non ha accettato lo snapshot; esegui di nuovo questo comando</translation>
     </message>
     <message>
@@ -7645,7 +7749,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Flux to begin with it</source>
-        <translation>in attesa che Flux inizi</translation>
+        <translation>in attesa che Flux inizi a occuparsene</translation>
     </message>
     <message>
         <source>%1 to be read</source>
@@ -7982,7 +8086,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello cannot do; take gitops.infrastructure out of the castle, and commit its files yourself</source>
-        <translation>a Git è stato detto di applicare un filtro a %1 (.gitattributes, filter=%2), cosa che Castello non sa fare; togli gitops.infrastructure dal castello e fai tu il commit dei suoi file</translation>
+        <translation>Git è configurato per applicare un filtro a %1 (.gitattributes, filter=%2), cosa che Castello non sa fare; togli gitops.infrastructure dal castello e fai tu il commit dei suoi file</translation>
     </message>
     <message>
         <source>%1 has commits that %2 lacks; pull them there (git pull), and try again</source>
@@ -8670,7 +8774,7 @@ Dopo: %2</translation>
         <translation>lo storage %1 del template %2 non può contenere linked clone (%3)</translation>
     </message>
     <message>
-        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that can</source>
+        <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that has linked clones</source>
         <translation>togli la riga, così che sia copiato dove serve, o sposta il disco del template su uno storage che li supporta</translation>
     </message>
     <message>
@@ -9114,7 +9218,7 @@ Dopo: %2</translation>
     </message>
     <message>
         <source>%1 broke off before it said whether it was done; look at the machine before repeating it.</source>
-        <translation>%1 ha interrotto la connessione prima di dire se l&apos;operazione è stata eseguita; controlla la macchina prima di ripeterla.</translation>
+        <translation>%1 ha interrotto la connessione prima di dire se l’operazione è stata eseguita; prima di ripeterla, controlla la macchina.</translation>
     </message>
     <message>
         <source>%1 does not accept this; correct what it names.</source>
@@ -10994,7 +11098,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 %2 richiede Kubernetes v1.%3 o successivo; alza versions.kubernetes, o usa un %1 precedente</translation>
     </message>
     <message>
-        <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn enters the host&apos;s iscsid</source>
+        <source>Talos&apos;s workloadIsolation is off on these machines, because Longhorn needs the host&apos;s iscsid</source>
         <translation>Su queste macchine il workloadIsolation di Talos è disattivato, perché Longhorn entra nell&apos;iscsid dell&apos;host</translation>
     </message>
     <message>
@@ -11018,8 +11122,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Flux ha trovato un file cifrato e la sua Kustomization non ha spec.decryption; “castello identity cluster FILE” dice come darlo a quelle del castello. Alle tue dai il provider sops e il Secret sops-age</translation>
     </message>
     <message>
-        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; install yours with “castello kubeconfig FILE”, then deploy again</source>
-        <translation>la macchina è entrata nel cluster e le serve una rete dei pod, che con “cni: none” non viene installata; installa la tua con “castello kubeconfig FILE”, poi ripeti il deploy</translation>
+        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; get access with “castello kubeconfig FILE”, install yours, then deploy again</source>
+        <translation>la macchina è entrata nel cluster e le serve una rete dei pod, che con “cni: none” non viene installata; accedi con “castello kubeconfig FILE”, installa la tua, poi ripeti il deploy</translation>
     </message>
     <message>
         <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
@@ -11540,8 +11644,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>L’importazione è stata fermata</translation>
     </message>
     <message>
-        <source>discovery is off, so only those are known that the talosconfig names; add the others with “talosctl config node”</source>
-        <translation>la discovery è disattivata, quindi sono note solo quelle indicate dal talosconfig; aggiungi le altre con “talosctl config node”</translation>
+        <source>discovery is off, so only the machines that the talosconfig names are known; add the others with “talosctl config node”</source>
+        <translation>la discovery è disattivata, quindi sono note solo le macchine indicate dal talosconfig; aggiungi le altre con “talosctl config node”</translation>
     </message>
     <message>
         <source>ask the machines that this talosconfig leads to; nothing is changed there</source>
@@ -12307,7 +12411,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>segue il nuovo output, fino a Ctrl+C</translation>
     </message>
     <message>
-        <source>begin with so many of the last; -1 is all, 100 if not said</source>
+        <source>how many of the latest to show first; -1 is all, 100 if not said</source>
         <translation>quanti degli ultimi mostrare all&apos;inizio; -1 è tutto, 100 se non indicato</translation>
     </message>
     <message>
@@ -12797,10 +12901,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Log of %1</source>
         <translation>Log di %1</translation>
-    </message>
-    <message>
-        <source>Drills run in the lab only</source>
-        <translation>Le esercitazioni si svolgono solo nel lab</translation>
     </message>
     <message>
         <source>Cut the &amp;power</source>
@@ -13724,7 +13824,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>OpenTofu made %1; its next plan shows what this one changes there</source>
-        <translation>OpenTofu ha creato %1; il suo prossimo piano mostrerà ciò che questo vi cambia</translation>
+        <translation>OpenTofu ha creato %1; il suo prossimo piano mostrerà le modifiche apportate lì da questo piano</translation>
     </message>
     <message>
         <source>Deploys go on without the project.</source>
@@ -13858,7 +13958,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>il nome di un network load balancer</translation>
     </message>
     <message>
-        <source>left out: Services of type LoadBalancer, but for the ingress, stay pending</source>
+        <source>left out: Services of type LoadBalancer, except the ingress, stay pending</source>
         <translation>omesso: i Service di tipo LoadBalancer, tranne l’ingress, restano in pending</translation>
     </message>
     <message>
@@ -13867,7 +13967,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>lead home until you point them at the balancer, by CNAME</source>
-        <translation>portano a casa finché non li fai puntare al load balancer, con un CNAME</translation>
+        <translation>puntano alla rete di casa finché non li indirizzi al load balancer, con un CNAME</translation>
     </message>
     <message>
         <source>the APIs of Talos and Kubernetes are open to the internet, behind certificates; name your networks to narrow that</source>
@@ -13903,7 +14003,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones</source>
-        <translation>Su AWS un castello richiede Talos v1.13 e il contratto v1.10; scegli questi o successivi</translation>
+        <translation>Su AWS un castello richiede Talos v1.13 e il contratto v1.10; scegli queste versioni o quelle successive</translation>
     </message>
     <message>
         <source>At AWS machines find each other by Talos&apos;s discovery service; switch offline off</source>
@@ -14007,7 +14107,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the volumes of %1 cannot move: that takes components.backups with an S3 bucket. Add it and deploy, or move with --without-data and lose them</source>
-        <translation>i volumi di %1 non si possono spostare: serve components.backups con un bucket S3. Aggiungilo e fai il deploy, oppure sposta con --without-data e perdili</translation>
+        <translation>i volumi di %1 non si possono spostare: serve components.backups con un bucket S3. Aggiungilo e fai il deploy, oppure esegui lo spostamento con --without-data, perdendo i volumi</translation>
     </message>
     <message>
         <source>the system extensions to be installed</source>
@@ -14022,8 +14122,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>a %1 manca ancora %2 dopo l’installazione di %3; guarda la sua console</translation>
     </message>
     <message>
-        <source>the deploy has waited in vain for %1; look at its console, and deploy again</source>
-        <translation>il deploy è rimasto invano %1; guarda la sua console e ripeti il deploy</translation>
+        <source>the deploy has waited in vain for %1; look at the machine&apos;s console, and deploy again</source>
+        <translation>il deploy è rimasto invano %1; guarda la console della macchina e ripeti il deploy</translation>
     </message>
     <message>
         <source>is gone</source>
@@ -14083,7 +14183,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>port %1 of the load balancer to lead there</source>
-        <translation>in attesa che la porta %1 del load balancer porti lì</translation>
+        <translation>in attesa che la porta %1 del load balancer inoltri lì il traffico</translation>
     </message>
     <message>
         <source>the load balancer has taken %1, so AWS gives the machine another private address</source>
@@ -14151,7 +14251,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>the castle&apos;s VPC has other addresses than its network, and cannot change them; write the old ones again, or destroy it first</source>
-        <translation>la VPC del castello ha indirizzi diversi dalla sua rete, e non può cambiarli; riscrivi quelli vecchi, oppure prima distruggilo</translation>
+        <translation>la VPC del castello ha indirizzi diversi da quelli della sua rete, e non può cambiarli; riscrivi quelli vecchi, oppure prima distruggi il castello</translation>
     </message>
     <message>
         <source>%1 stays, because %2 is in it, which is not the castle&apos;s; the VPC itself costs nothing. Move or delete that, and destroy again</source>
@@ -14191,10 +14291,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>A region where the same castle can be deployed, beside the one at home or in its place.</source>
         <translation>Una regione dove fare il deploy dello stesso castello, accanto a quello di casa o al suo posto.</translation>
-    </message>
-    <message>
-        <source>For a replica: choose %1 as the provider</source>
-        <translation>Per una replica: scegli %1 come provider</translation>
     </message>
     <message>
         <source>name a provider of the castle with --to</source>
@@ -14245,12 +14341,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>3 di 3: distruggere %1</translation>
     </message>
     <message>
-        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. It is destroyed once they are healthy there.</source>
-        <translation>%1 viene salvato e spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Viene distrutto quando lì sono sane.</translation>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they are healthy there.</source>
+        <translation>Dopo il backup, %1 viene spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Quando lì sono sane, il cluster di partenza viene distrutto.</translation>
     </message>
     <message>
-        <source>that is left to do although it was run, so the move stops here; run it again</source>
-        <translation>questo resta da fare anche se è stato eseguito, quindi lo spostamento si ferma qui; eseguilo di nuovo</translation>
+        <source>this is still pending although it ran, so the move stops here; run it again</source>
+        <translation>questa operazione risulta ancora da fare anche se è stata eseguita, quindi lo spostamento si ferma qui; eseguilo di nuovo</translation>
     </message>
     <message>
         <source>Done: the castle lives as %1.</source>
@@ -14277,7 +14373,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 non ha i dati di %2, quindi ciò che resta di %3 non viene toccato. Distruggi %1 e ripeti lo spostamento; oppure, se quei dati non servono, distruggi %3</translation>
     </message>
     <message>
-        <source>the castle lives at %1 together, and a command works on all of it; leave --provider out</source>
+        <source>the castle spans %1, and a command works on all of it; leave --provider out</source>
         <translation>il castello è distribuito su %1, e un comando agisce su tutto; ometti --provider</translation>
     </message>
     <message>
@@ -14343,6 +14439,26 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1 is switched off and has its data. To give up the move: %2, delete %3 if it is there, then %4.</source>
         <translation>%1 è spento e ha i suoi dati. Per rinunciare allo spostamento: %2, elimina %3 se c’è, poi %4.</translation>
+    </message>
+    <message>
+        <source>AWS cloud</source>
+        <translation>Cloud AWS</translation>
+    </message>
+    <message>
+        <source>To rehearse a replica, choose “Lab as %1”</source>
+        <translation>Per provare una replica scegli “Lab come %1”</translation>
+    </message>
+    <message>
+        <source>The replica at %1 is shown</source>
+        <translation>È mostrata la replica su %1</translation>
+    </message>
+    <message>
+        <source>API by load balancer</source>
+        <translation>API via load balancer</translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation>Indirizzo pubblico</translation>
     </message>
 </context>
 <context>
@@ -14847,7 +14963,7 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Premi
     </message>
     <message>
         <source>Left alone, because a person or another castle wrote or changed them: %1. Generate into another folder, or delete them to get them anew.</source>
-        <translation>Non toccati, perché una persona o un altro castello li ha scritti o modificati: %1. Genera in un&apos;altra cartella, oppure cancellali per averli nuovi.</translation>
+        <translation>Non toccati, perché una persona o un altro castello li ha scritti o modificati: %1. Genera in un’altra cartella, oppure cancellali per farli rigenerare.</translation>
     </message>
     <message>
         <source>No longer part of the castle; delete them if you do not need them: %1.</source>

@@ -58,7 +58,7 @@ QList<OptionHelp> makeOptionHelp()
         {u"follow"_s, {}, Text::tr("follow new output, until Ctrl+C")},
         {u"tail"_s,
             u"NUMBER"_s,
-            Text::tr("begin with so many of the last; -1 is all, 100 if not said")},
+            Text::tr("how many of the latest to show first; -1 is all, 100 if not said")},
         {u"previous"_s, {}, Text::tr("of the container's run before this one")},
         {u"json"_s, {}, Text::tr("print JSON")},
     };

@@ -27,8 +27,7 @@ Result<void> takeToProvider(const Arguments &arguments, OpenedCastle &opened)
     }
     if (!arguments.provider.isEmpty() && there->providers.size() > 1) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("the castle lives at %1 together, and a command works on all of it; leave "
-                     "--provider out")
+            Text::tr("the castle spans %1, and a command works on all of it; leave --provider out")
                 .arg(there->providers.keys().join(u", ")));
     }
     if (there->replica && countObstacles(validate(*there), opened.purpose) > 0) {

@@ -155,7 +155,8 @@ void MainToolBar::showClouds(const QStringList &clouds)
     for (const QString &cloud : clouds) {
         m_place->insertItem(row, icon(u"lab"_s), tr("Lab as %1").arg(cloud), int(Place::Lab));
         m_place->setItemData(row++, cloud, kCloudRole);
-        m_place->insertItem(row, icon(u"cloud"_s), cloud, int(Place::Providers));
+        m_place->insertItem(
+            row, icon(u"cloud"_s), tr("%1 (real account)").arg(cloud), int(Place::Providers));
         m_place->setItemData(row++, cloud, kCloudRole);
     }
 }

@@ -247,8 +247,8 @@ Async<ClusterSurvey> surveyCluster(Secret talosconfig,
         survey.notes.append({ImportNote::Kind::Assumed,
             {},
             u"machines"_s,
-            Text::tr("discovery is off, so only those are known that the talosconfig names; add "
-                     "the others with “talosctl config node”")});
+            Text::tr("discovery is off, so only the machines that the talosconfig names are known; "
+                     "add the others with “talosctl config node”")});
     }
     co_return survey;
 }

@@ -347,7 +347,7 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
         Severity::Error,
         "Castello",
         QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "an address, authority or login of a source that is none")},
+            "castello::RuleCatalogue", "an invalid address, authority or login of a source")},
     {"subnets-overlap",
         Severity::Error,
         "Kubernetes",

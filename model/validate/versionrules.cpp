@@ -219,7 +219,7 @@ void checkWorkloadIsolation(const Castle &castle, Findings &findings)
     if (contract && contract->isolatesWorkloads() && castle.components.longhorn) {
         findings.warning("workload-isolation",
             {u"versions"_s, u"contract"_s},
-            Text::tr("Talos's workloadIsolation is off on these machines, because Longhorn enters "
+            Text::tr("Talos's workloadIsolation is off on these machines, because Longhorn needs "
                      "the host's iscsid"),
             Text::tr("Longhorn is untested with this contract; v1.13 is the safe choice."));
     }

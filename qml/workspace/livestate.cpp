@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/edit/itempath.h"
 #include "model/generate/flux/fluxitems.h"
+#include "model/providers/porting.h"
 
 namespace castello {
 
@@ -49,6 +50,11 @@ QString serviceOf(const Step &step)
 bool isSameWorld(const WorldView &before, const WorldView &now)
 {
     return withoutRestless(before) == withoutRestless(now);
+}
+
+Castle LiveState::lookedAt(const Castle &drawn) const
+{
+    return m_cloud.isEmpty() ? drawn : castleAt(drawn, m_cloud);
 }
 
 void LiveState::setCloud(const QString &cloud)

@@ -88,6 +88,8 @@ public:
     /// The provider whose replica all this is about; empty = the castle as its groups say.
     [[nodiscard]] QString cloud() const { return m_cloud; }
     void setCloud(const QString &cloud);
+    /// The castle as it lives there; without a cloud as it is drawn.
+    [[nodiscard]] Castle lookedAt(const Castle &drawn) const;
 
     /// The world was looked at; nothing = forget what was seen (another provider, another castle).
     void setWorld(std::optional<WorldView> world);

@@ -66,8 +66,9 @@ void showOutlook(
             ? Text::tr(
                   "%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.")
             : outlook.carriesData
-            ? Text::tr("%1 is backed up and switched off, and its applications are away until %2 "
-                       "has restored the data. It is destroyed once they are healthy there.")
+            ? Text::tr(
+                  "%1 is backed up and switched off, and its applications are away until %2 has "
+                  "restored the data. The old cluster is destroyed once they are healthy there.")
             : Text::tr("%1 is switched off without a last backup, and destroyed once the "
                        "applications are healthy at %2, which gets none of its volumes. Only their "
                        "earlier backups stay."))
@@ -170,8 +171,8 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         showPlan(there, next.planned->plan);
         if (done >= next.stage) {
             co_return failure(ErrorCode::Unexpected,
-                Text::tr("that is left to do although it was run, so the move stops here; run it "
-                         "again"));
+                Text::tr(
+                    "this is still pending although it ran, so the move stops here; run it again"));
         }
         CASTELLO_CO_TRY(isComplete,
             runShown(*next.planned,

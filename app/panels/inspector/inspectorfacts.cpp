@@ -105,6 +105,9 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
         facts.append({Text::tr("MAC, %1").arg(card.network), card.mac.toLower(), true});
     }
     const ObservedVm *vm = live.vmOf(it->id);
+    if (vm && vm->address && kindAt(castle, it->host).platform.assignsAddresses) {
+        facts.append({Text::tr("Public address"), vm->address->toString()});
+    }
     facts.append({Text::tr("VM"),
         vm ? vmText(*vm)
             : it->preferredId.isEmpty()
@@ -163,9 +166,13 @@ QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)
         {Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id), true}};
 }
 
-QList<InspectorFact> castleFacts(const Castle &castle, const QStringList &published)
+QList<InspectorFact> castleFacts(
+    const Castle &castle, const LiveState &live, const QStringList &published)
 {
     QList<InspectorFact> facts;
+    if (live.world() && !live.world()->world.endpoint.isEmpty()) {
+        facts.append({Text::tr("Load balancer"), live.world()->world.endpoint});
+    }
     for (const VersionOffer &offer : versionOffers(castle, published)) {
         facts.append({offer.title, Text::tr("%1 is available").arg(offer.offered)});
     }
@@ -198,13 +205,13 @@ QList<InspectorFact> factsOf(
 {
     switch (itemKindAt(path).value_or(ItemKind::Castle)) {
     case ItemKind::Machine:
-        return machineFacts(castle, live, path);
+        return machineFacts(live.lookedAt(castle), live, path);
     case ItemKind::Host:
-        return hostFacts(castle, live, *hostAt(path));
+        return hostFacts(live.lookedAt(castle), live, *hostAt(path));
     case ItemKind::Group:
         return groupFacts(castle, path.section(u'.', 1));
     case ItemKind::Castle:
-        return castleFacts(castle, published);
+        return castleFacts(castle, live, published);
     default:
         return serviceFacts(live, path);
     }

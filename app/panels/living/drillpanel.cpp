@@ -17,6 +17,16 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
+QString drillObstacle(const Workspace &workspace)
+{
+    if (workspace.run.place() != Place::Lab) {
+        return DrillPanel::tr(
+            "Drills run in the lab only: choose it as the provider, and deploy there.");
+    }
+    return workspace.run.castle().replica ? DrillPanel::tr("The lab plays no drills in a cloud.")
+                                          : QString();
+}
+
 DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     : LivingPanel(workspace,
           tr("Deploy to the lab; then cut a host's power or crash a machine here, and see what the "
@@ -96,7 +106,7 @@ void DrillPanel::start()
     using namespace std::chrono_literals;
     const auto &world = m_workspace->live.world();
     const auto site = m_workspace->run.livingSite();
-    if (m_job.isOn() || !world || !site || m_workspace->run.place() != Place::Lab) {
+    if (m_job.isOn() || !world || !site || !drillObstacle(*m_workspace).isEmpty()) {
         return;
     }
     // Long enough to be watched, however fast the lab goes.
@@ -152,17 +162,18 @@ void DrillPanel::forget()
 {
     m_job.abandon();
     m_model->clear();
+    const QString obstacle = drillObstacle(*m_workspace);
     m_report->tell(tr("Failure drills"),
-        {m_workspace->run.place() == Place::Lab
+        {obstacle.isEmpty()
                 ? tr("The lab breaks something and repairs it after a while. Nothing real is "
                      "touched.")
-                : tr("They run in the lab only: choose it as the provider, and deploy there.")});
+                : obstacle});
     showState();
 }
 
 void DrillPanel::showState()
 {
-    const bool canStart = !m_job.isOn() && m_workspace->run.place() == Place::Lab
+    const bool canStart = !m_job.isOn() && drillObstacle(*m_workspace).isEmpty()
         && monitor().phase() == CastleMonitor::Phase::Watching;
     if (!canStart && m_start->hasFocus()) {
         m_report->setFocus();

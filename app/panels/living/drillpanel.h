@@ -46,4 +46,7 @@ private:
     SideJob m_job;
 };
 
+/// Why no drill can be played at the chosen place, translated; empty = it can.
+[[nodiscard]] QString drillObstacle(const Workspace &workspace);
+
 } // namespace castello

@@ -3,7 +3,6 @@
 #include "app/panels/outline/outlinetree.h"
 
 #include "model/base/text.h"
-#include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 
 #include <QHash>
@@ -126,10 +125,10 @@ std::optional<OutlineItem> endpointItem(const Castle &castle)
     return item(ItemKind::Endpoint, path, Text::tr("Endpoint"), endpoint.host());
 }
 
-QList<OutlineItem> networkItems(const Castle &castle)
+QList<OutlineItem> networkItems(const Castle &castle, const Castle &there)
 {
     QList<OutlineItem> items;
-    std::optional<OutlineItem> endpoint = endpointItem(castle);
+    std::optional<OutlineItem> endpoint = there.replica ? std::nullopt : endpointItem(castle);
     const std::optional<IpAddress> &vip = castle.cluster.endpoint.vip;
     for (auto it = castle.networks.cbegin(); it != castle.networks.cend(); ++it) {
         items.append(item(ItemKind::Network, networkPath(it.key()), it.key(), it->cidr.toString()));
@@ -348,14 +347,15 @@ QString OutlineItem::spokenText() const
 OutlineItem outlineOf(
     const Castle &castle, const QList<Diagnostic> &diagnostics, const LiveState &live)
 {
-    const Castle there = live.cloud().isEmpty() ? castle : castleAt(castle, live.cloud());
+    const Castle there = live.lookedAt(castle);
     const auto machines = machineItems(there, live);
     ItemsByHome groups;
     for (const Group &group : there.groups) {
         groups[homeOf(castle, group)].append(groupItem(group, machines.value(group.key)));
     }
     OutlineItem tree = item(ItemKind::Castle, {}, castle.name, {});
-    tree.children = providerItems(castle, there, groups) + groups.value({}) + networkItems(castle)
+    tree.children = providerItems(castle, there, groups) + groups.value({})
+        + networkItems(castle, there)
         + withStates(
             componentItems(castle.components) + appItems(castle) + gitOpsItems(castle), live);
     markProblems(tree, diagnostics);

@@ -108,6 +108,13 @@ QString attributeIn(const MachineChange &change, const QString &key)
 /// What one line can hold of a machine's change.
 QString detailOf(const MachineChange &change)
 {
+    if (change.action == Action::Create
+        && attributeIn(change, u"cores"_s).isEmpty()) { // in a cloud
+        QStringList values;
+        std::ranges::transform(
+            change.attributes, std::back_inserter(values), &AttributeChange::after);
+        return values.join(u", "_s);
+    }
     if (change.action == Action::Create) {
         return Text::tr("%1 on %2, %3 cores, %4")
             .arg(attributeIn(change, u"address"_s),

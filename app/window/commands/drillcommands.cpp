@@ -23,8 +23,9 @@ void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *
         });
         const auto follow = [workspace, action] {
             const CastleMonitor &monitor = workspace->monitor;
+            const QString obstacle = drillObstacle(*workspace);
             setObstacle(action,
-                workspace->run.place() != Place::Lab ? Text::tr("Drills run in the lab only")
+                !obstacle.isEmpty()                                     ? obstacle
                     : monitor.phase() != CastleMonitor::Phase::Watching ? monitor.summary()
                                                                         : QString());
         };

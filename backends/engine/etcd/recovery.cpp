@@ -239,7 +239,7 @@ Async<void> wipe(ClusterPointer cluster, QList<Machine> machines, Say say, std::
 Async<void> restore(
     ClusterPointer cluster, Machine machine, EtcdFile file, Say say, std::stop_token stop)
 {
-    say(Text::tr("%1 to take the snapshot").arg(machine.name));
+    say(Text::tr("%1 to receive the snapshot").arg(machine.name));
     const auto end = cluster->clock->now() + kLongestStart;
     const MachineApiPointer talos = cluster->runningTalos(machine);
     Error last;
@@ -260,7 +260,7 @@ Async<void> restore(
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("%1 did not take the snapshot; run this again").arg(machine.name),
+        Text::tr("%1 did not accept the snapshot; run this again").arg(machine.name),
         last.toString());
 }
 

@@ -119,7 +119,8 @@ Async<void> installExtensions(
         CASTELLO_CO_CHECK(awaitNoObstacle(cluster,
             look,
             10min,
-            Text::tr("the deploy has waited in vain for %1; look at its console, and deploy again"),
+            Text::tr("the deploy has waited in vain for %1; look at the machine's console, and "
+                     "deploy again"),
             context,
             stop));
     }

@@ -58,8 +58,9 @@ Async<void> requirePodNetwork(
             return refOf(set).name == u"kube-proxy";
         })) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the machine has joined and needs a pod network, which “cni: none” leaves to "
-                     "you; install yours with “castello kubeconfig FILE”, then deploy again"));
+            Text::tr(
+                "the machine has joined and needs a pod network, which “cni: none” leaves to you; "
+                "get access with “castello kubeconfig FILE”, install yours, then deploy again"));
     }
     co_return {};
 }

@@ -77,14 +77,14 @@ void takeFromMachine(Assembly &assembly, const QString &key, const FoundMachine 
               if (own.isEmpty() || own == present) {
                   return;
               }
-              assembly.found.report.add(
-                  {present.isEmpty() ? ImportNote::Kind::Read : ImportNote::Kind::LeftOut,
-                      machine.place,
-                      u"networks.%1.%2"_s.arg(key, name),
-                      present.isEmpty() ? QString()
-                                        : ImportText::tr("the machines of a network have the same"),
-                      own,
-                      present.isEmpty() ? own : present});
+              assembly.found.report.add({present.isEmpty() ? ImportNote::Kind::Read
+                                                           : ImportNote::Kind::LeftOut,
+                  machine.place,
+                  u"networks.%1.%2"_s.arg(key, name),
+                  present.isEmpty() ? QString()
+                                    : ImportText::tr("the machines of a network share this value"),
+                  own,
+                  present.isEmpty() ? own : present});
               if (present.isEmpty()) {
                   set();
               }

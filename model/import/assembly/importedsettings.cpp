@@ -213,14 +213,14 @@ void settleProvider(Assembly &assembly)
             continue;
         }
         provider.bridges.insert(network, first);
-        assembly.found.report.add(
-            {first == machine.bridge ? ImportNote::Kind::Read : ImportNote::Kind::LeftOut,
-                {machine.place.source},
-                u"providers.home.bridges."_s + network,
-                first == machine.bridge ? QString()
-                                        : ImportText::tr("the machines of a network have the same"),
-                machine.bridge,
-                first});
+        assembly.found.report.add({first == machine.bridge ? ImportNote::Kind::Read
+                                                           : ImportNote::Kind::LeftOut,
+            {machine.place.source},
+            u"providers.home.bridges."_s + network,
+            first == machine.bridge ? QString()
+                                    : ImportText::tr("the machines of a network share this value"),
+            machine.bridge,
+            first});
     }
     for (const QString &network : assembly.castle.networks.keys()) {
         if (!provider.bridges.contains(network)) {

@@ -20,6 +20,28 @@ QString mainNetworkOf(const Castle &castle)
                                            : networksOf(castle, *leaders).value(0);
 }
 
+/// Gives the group and its machines the cores and the memory of their instance types, where those
+/// are known.
+void fitToTypes(const AwsSettings &settings, Group &group)
+{
+    const auto typeFor = [&](int cores, Mebibytes memory) {
+        Hardware wish;
+        wish.cores = cores;
+        wish.memory = memory;
+        wish.aws = group.aws;
+        return knownType(instanceTypeOf(settings, wish)).value_or(KnownType {{}, cores, memory});
+    };
+    for (MachineOverride &own : group.overrides) {
+        const KnownType type
+            = typeFor(own.cores.value_or(group.cores), own.memory.value_or(group.memory));
+        own.cores = type.cores;
+        own.memory = type.memory;
+    }
+    const KnownType type = typeFor(group.cores, group.memory);
+    group.cores = type.cores;
+    group.memory = type.memory;
+}
+
 void adaptToAws(Castle &replica)
 {
     const QString key = replica.providers.firstKey();
@@ -44,6 +66,7 @@ void adaptToAws(Castle &replica)
         for (const QString &zone : group.hosts.isEmpty() ? zones : QStringList()) {
             group.hosts.append({key, zone});
         }
+        fitToTypes(awsOf(replica), group);
     }
     replica.cluster.endpoint = {.vip = {},
         .address = {},
@@ -87,7 +110,9 @@ void addMachineRows(const Castle &replica, QList<PortRow> &rows)
         replica.components.longhorn ? Text::tr("Talos's official AMI; each new machine installs "
                                                "Longhorn's extensions and reboots once")
                                     : Text::tr("Talos's official AMI")});
-    if (awsOf(replica).architecture == Architecture::Arm64) {
+    if (std::ranges::any_of(machinesOf(replica), [&replica](const Machine &machine) {
+            return architectureOf(instanceTypeOf(awsOf(replica), machine)) == Architecture::Arm64;
+        })) {
         rows.append({PortRow::Fate::Manual,
             u"apps, charts"_s,
             Text::tr("every image must be built for arm64")});
@@ -119,8 +144,7 @@ void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> 
     if (origin.components.metallb) {
         rows.append({Changed,
             u"components.metallb"_s,
-            Text::tr(
-                "left out: Services of type LoadBalancer, but for the ingress, stay pending")});
+            Text::tr("left out: Services of type LoadBalancer, except the ingress, stay pending")});
     }
     if (origin.components.traefik) {
         rows.append({Changed,

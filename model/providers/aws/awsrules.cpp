@@ -35,7 +35,7 @@ constexpr auto kAwsEntries = std::to_array<RuleEntry>({
     {"provider-region",
         Severity::Error,
         "AWS",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a region or zones that are none")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "an invalid region or zone")},
 });
 
 void checkRegion(const Castle &replica, Findings &findings)

@@ -127,7 +127,7 @@ QList<PaletteEntry> paletteEntries()
         {PaletteKind::Cloud,
             u"cloud"_s,
             u"cloud"_s,
-            u"AWS"_s,
+            Text::tr("AWS cloud"),
             Text::tr("A region where the same castle can be deployed, beside the one at home or in "
                      "its place."),
             {440, 160}},

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/scene/hostdrawing.h"
 
-#include "model/providers/porting.h"
 #include "qml/canvas/scene/scenemetrics.h"
 
 #include <QSet>
@@ -24,8 +23,7 @@ class Collector
 public:
     explicit Collector(const SceneInput &input)
         : m_input(input)
-        , m_there(input.live.cloud().isEmpty() ? input.castle
-                                               : castleAt(input.castle, input.live.cloud()))
+        , m_there(input.live.lookedAt(input.castle))
     { }
 
     [[nodiscard]] QList<HostDrawing> collect()

@@ -36,8 +36,10 @@ CanvasItem hostItem(const SceneInput &input, const HostDrawing &drawing, const Q
     item.badges = {kind.words().host};
     if (drawing.groups.isEmpty()) {
         item.lines = {kind.porting
-                ? Text::tr("For a replica: choose %1 as the provider").arg(drawing.host->provider)
-                : Text::tr("Drop control planes or workers here")};
+                ? Text::tr("To rehearse a replica, choose “Lab as %1”").arg(drawing.host->provider)
+                : input.live.cloud().isEmpty()
+                ? Text::tr("Drop control planes or workers here")
+                : Text::tr("The replica at %1 is shown").arg(input.live.cloud())};
     }
     const auto &world = input.live.world();
     if (world && world->world.hosts.contains(*drawing.host)) {

@@ -3,6 +3,7 @@
 #include "qml/canvas/scene/networkitems.h"
 
 #include "model/base/text.h"
+#include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 #include "qml/canvas/scene/automaticlayout.h"
 #include "qml/canvas/scene/scenemetrics.h"
@@ -71,10 +72,10 @@ QString endpointNetwork(const Castle &castle)
     return castle.networks.isEmpty() ? QString() : castle.networks.firstKey();
 }
 
-void addEndpoint(const SceneInput &input, Scene &scene)
+void addEndpoint(const SceneInput &input, const Castle &castle, Scene &scene)
 {
-    const Castle &castle = input.castle;
-    const QString text = endpointText(castle.cluster.endpoint);
+    const QString text
+        = castle.replica ? Text::tr("API by load balancer") : endpointText(castle.cluster.endpoint);
     const CanvasItem *bus = scene.find(networkPath(endpointNetwork(castle)));
     if (text.isEmpty() || bus == nullptr) {
         return;
@@ -95,8 +96,10 @@ void addEndpoint(const SceneInput &input, Scene &scene)
     scene.items.append(item);
 }
 
-/// One line for each column of a host in which a machine has a card in the network.
-void addLines(const HostDrawing &host, const QString &network, int place, Scene &scene)
+/// One line for each column of a host in which a machine has a card in the network. In a cloud's
+/// network all have.
+void addLines(
+    const HostDrawing &host, const QString &network, bool isOfCloud, int place, Scene &scene)
 {
     struct Column
     {
@@ -108,7 +111,8 @@ void addLines(const HostDrawing &host, const QString &network, int place, Scene 
     for (const GroupDrawing &group : host.groups) {
         for (qsizetype i = 0; i < group.machines.size(); ++i) {
             const MachineDrawing &drawing = group.machines.at(i);
-            if (std::ranges::contains(
+            if (isOfCloud
+                || std::ranges::contains(
                     drawing.machine.interfaces, network, &MachineInterface::network)) {
                 Column &column = used[i % columns];
                 column.isUsed = true;
@@ -140,23 +144,25 @@ QString endpointText(const Endpoint &endpoint)
 
 void addNetworks(const SceneInput &input, const QList<HostDrawing> &hosts, Scene &scene)
 {
+    const Castle there = castleAt(input.castle, input.live.cloud());
     const QRectF above = scene.bounds();
     const double width = std::max(kBusWidth, above.width());
     QList<QRectF> taken = takenAreas(input, scene);
     double y = above.isNull() ? 0 : roundedUpToGrid(above.bottom() + kItemGap);
     int place = 0;
     for (auto it = input.castle.networks.cbegin(); it != input.castle.networks.cend(); ++it) {
-        CanvasItem item = networkItem(input.castle, it.key(), *it);
+        CanvasItem item = networkItem(there, it.key(), *it);
         item.area = placeOf(input, item.key, {above.left(), y, width, kBusHeight}, taken);
         y = std::max(y, roundedUpToGrid(item.area.bottom() + kItemGap / 2));
         taken.append(item.area);
         scene.items.append(std::move(item));
         for (const HostDrawing &host : hosts) {
-            addLines(host, it.key(), place, scene);
+            addLines(
+                host, it.key(), there.replica && there.networks.contains(it.key()), place, scene);
         }
         ++place;
     }
-    addEndpoint(input, scene);
+    addEndpoint(input, there, scene);
 }
 
 } // namespace castello

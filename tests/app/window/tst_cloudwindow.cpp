@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "app/panels/inspector/inspectorfacts.h"
+#include "app/panels/living/drillpanel.h"
+#include "app/panels/plan/planrows.h"
 #include "backends/run/journal.h"
 #include "model/providers/porting.h"
 #include "tests/support/labend.h"
@@ -56,12 +59,27 @@ private Q_SLOTS:
             u"3 × t3.xlarge");
         CASTELLO_SAYS(stage.window->findChild<QLabel *>(u"portCost"_s)->text(), u"an hour");
         stage.window->findChild<QPushButton *>(u"portContinue"_s)->click();
+        QVERIFY(planRows(*workspace.live.plan())
+                .first()
+                .detail.startsWith(u"eu-central-1a, t3.medium, "));
         QSignalSpy ended(&workspace.run, &RunController::runEnded);
         stage.window->findChild<QPushButton *>(u"consentGo"_s)->click();
         QVERIFY(ended.wait(kLong));
         QVERIFY(workspace.live.isPlanCurrent() && workspace.live.plan()->isEmpty());
         QCOMPARE(workspace.live.world()->ownership.ours.size(), 6);
         QCOMPARE(workspace.live.world()->ownership.ours.first().host.provider, u"cloud"_s);
+        const auto factsAbout = [&workspace](const QString &path) {
+            QStringList texts;
+            for (const InspectorFact &fact :
+                factsOf(workspace.session.castle(), workspace.live, path)) {
+                texts.append(fact.text);
+            }
+            return texts.join(u'\n');
+        };
+        CASTELLO_SAYS(factsAbout(u"groups.worker.machines.worker-1"_s), u"198.18.0.");
+        CASTELLO_SAYS(factsAbout(u"providers.cloud.hosts.a"_s), u"6 drawn here");
+        CASTELLO_SAYS(factsAbout({}), u".elb.eu-central-1.");
+        CASTELLO_SAYS(drillObstacle(workspace), u"no drills in a cloud");
 
         choose(stage, u"Lab (rehearsal)"_s);
         QTRY_VERIFY_WITH_TIMEOUT(workspace.live.world(), kLong);
@@ -113,7 +131,7 @@ private Q_SLOTS:
     {
         const WindowStage stage;
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
-        choose(stage, u"cloud"_s);
+        choose(stage, u"cloud (real account)"_s);
         const RunController &run = stage.window->workspace()->run;
         QCOMPARE(run.place(), Place::Providers);
         QCOMPARE(run.castle().name, u"tazlab-cloud"_s);

@@ -11,6 +11,7 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QDialog>
+#include <QDialogButtonBox>
 #include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
@@ -60,6 +61,8 @@ private Q_SLOTS:
     void noTwoEntriesOfAMenuShareAMnemonic();
     void noButtonTakesTheMnemonicOfAMenu_data() { languages(); }
     void noButtonTakesTheMnemonicOfAMenu();
+    void qtsOwnButtonsAndMenusSpeakTheLanguage_data() { languages(); }
+    void qtsOwnButtonsAndMenusSpeakTheLanguage();
 
 private:
     void begin();
@@ -353,6 +356,18 @@ void TestKeyboard::speak()
     QVERIFY(m_translator->load(u":/i18n/castello_"_s + language));
     QCoreApplication::installTranslator(m_translator.get());
     begin();
+}
+
+void TestKeyboard::qtsOwnButtonsAndMenusSpeakTheLanguage()
+{
+    QFETCH(const QString, language);
+    speak();
+    const QDialogButtonBox box(QDialogButtonBox::Cancel);
+    QCOMPARE(box.buttons().first()->text(), language == u"it" ? u"Annulla"_s : u"Cancel"_s);
+    QLineEdit edit;
+    const std::unique_ptr<QMenu> menu(edit.createStandardContextMenu());
+    QVERIFY(
+        menu->actions().last()->text().startsWith(language == u"it" ? u"Seleziona" : u"Select"));
 }
 
 void TestKeyboard::noTwoEntriesOfAMenuShareAMnemonic()

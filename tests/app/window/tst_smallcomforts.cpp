@@ -24,6 +24,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSpinBox>
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -62,6 +63,20 @@ private Q_SLOTS:
         QVERIFY(test::waitForPanels(m_stage->window.get()));
     }
     void cleanup() { m_stage.reset(); }
+
+    void aSizeOfThreeDigitsIsShownWhole()
+    {
+        workspace().selection.select(u"groups.worker"_s);
+        const auto dataDisk = [this]() -> const QLineEdit * {
+            const auto boxes = m_stage->window->findChildren<QSpinBox *>();
+            const auto found = std::ranges::find(boxes, 100, &QSpinBox::value);
+            return found == boxes.cend() || !(*found)->isVisible()
+                ? nullptr
+                : (*found)->findChild<QLineEdit *>();
+        };
+        QTRY_VERIFY(dataDisk());
+        QTRY_VERIFY(dataDisk()->width() > dataDisk()->fontMetrics().horizontalAdvance(u"1000"_s));
+    }
 
     void thePaletteStaysUnderThePointer()
     {

@@ -92,6 +92,7 @@ class TestSceneBuilder : public QObject
 private Q_SLOTS:
     void theSample();
     void aGatewayElsewhereIsToldInFull();
+    void aReplicaIsDrawnAsItLivesInItsCloud();
     void theSamplesLinesMeanSomething();
     void appsHangFromTheirWayIn();
     void anEmptyCastleIsEmpty();
@@ -127,6 +128,23 @@ void TestSceneBuilder::theSample()
     QCOMPARE(scene.find(u"groups.worker"_s)->count, 3);
     QCOMPARE(scene.find(u"networks.lan"_s)->lines,
         (QStringList {u"192.168.1.0/24"_s, u"gateway .1 · bridge vmbr0"_s}));
+}
+
+void TestSceneBuilder::aReplicaIsDrawnAsItLivesInItsCloud()
+{
+    Picture picture;
+    picture.castle = CastleBuilder().withCloud().castle();
+    picture.castle.groups[1].overrides[2].cores = 1;
+    picture.live.setCloud(u"cloud"_s);
+    const Scene scene = picture.scene();
+    const auto linesOf = [&scene](const QString &path) {
+        return scene.find(path)->lines.join(u'|').replace(QChar::Nbsp, u' ');
+    };
+    QCOMPARE(linesOf(u"groups.worker.machines.worker-1"_s), u"t3.xlarge|4 core(s) · 16 GiB"_s);
+    QCOMPARE(linesOf(u"groups.worker.machines.worker-2"_s), u"t3.large|2 core(s) · 8 GiB"_s);
+    QCOMPARE(linesOf(u"networks.lan"_s), u"192.168.1.0/24|gateway .1"_s);
+    QCOMPARE(scene.find(u"cluster.endpoint"_s)->title, u"API by load balancer"_s);
+    QCOMPARE(edgesOf(scene).filter(u"providers.cloud.hosts.a > networks.lan"_s).size(), 3);
 }
 
 void TestSceneBuilder::aGatewayElsewhereIsToldInFull()

@@ -89,7 +89,7 @@ void judgeLinks(Judge &judge, const QString &host, const SeenTemplate &seen)
                 Text::tr("the storage %1 of the template %2 cannot hold linked clones (%3)")
                     .arg(storage.name, seen.vm.name, storage.type),
                 Text::tr("take the line away, so that it is copied where it must be, or move the "
-                         "template's disk to a storage that can"));
+                         "template's disk to a storage that has linked clones"));
         }
     }
 }
