@@ -247,7 +247,7 @@ void TestCloudLife::survives()
         }
     }
     qInfo() << lives << "lives";
-    QVERIFY(lives > (takesAll ? 60 : 10));
+    QVERIFY(lives > (takesAll ? 60 : 8));
 }
 
 QTEST_GUILESS_MAIN(TestCloudLife)

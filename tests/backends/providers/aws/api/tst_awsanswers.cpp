@@ -83,7 +83,7 @@ private Q_SLOTS:
         row("ThrottlingException", 400, Cause::Throttled, Unreachable, "in a minute");
         row("TooManyRequestsException", 400, Cause::Throttled, Unreachable, "in a minute");
         row("Unheard.NotFound", 500, Cause::Fault, UnknownOutcome, "looked up");
-        row("InsufficientInstanceCapacity", 500, Cause::NoCapacity, Conflict, "another zone");
+        row("InsufficientInstanceCapacity", 500, Cause::NoCapacity, Conflict, "again later");
         row("VcpuLimitExceeded", 400, Cause::Quota, Conflict, "Service Quotas");
         row("TooManyLoadBalancers", 400, Cause::Quota, Conflict, "eu-west-1");
         row("InvalidInstanceID.NotFound", 400, Cause::Unknown, NotFound, "too new");
