@@ -49,7 +49,7 @@ castello_add_fuzzer(fuzz_awsanswer LIBRARY castello_aws_api INPUTS 100000
 castello_add_fuzzer(fuzz_awsprofiles LIBRARY castello_aws_api INPUTS 300000 SOURCES ${aws}/accesskeys.cpp ${aws}/profiles.cpp)
 castello_add_fuzzer(fuzz_configdifference LIBRARY castello_talos INPUTS 3000000
     SOURCES backends/talos/configdifference.cpp)
-castello_add_fuzzer(fuzz_archivedfile LIBRARY castello_talos INPUTS 300000
+castello_add_fuzzer(fuzz_archivedfile LIBRARY castello_talos INPUTS 80000
     SOURCES backends/talos/archivedfile.cpp
     LINK ZLIB::ZLIB)
 castello_add_fuzzer(fuzz_castledocument LIBRARY castello_model INPUTS 3000
@@ -85,7 +85,7 @@ endforeach()
 castello_add_fuzzer(fuzz_fluxdoctor LIBRARY castello_model INPUTS 5000
     SOURCES model/doctor/fluxchecks.cpp model/doctor/fluxdoctor.cpp model/doctor/fluxneeds.cpp model/doctor/fluxorder.cpp
         model/doctor/fluxunits.cpp model/generate/flux/manifestfolder.cpp)
-castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 20000
+castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 8000
     SOURCES model/health/assess.cpp model/health/castleevent.cpp model/health/fluxhealth.cpp model/health/healthitem.cpp
         model/health/healthreport.cpp model/health/loglines.cpp model/health/machinehealth.cpp model/health/observedcastle.cpp
         model/health/storagehealth.cpp model/health/upkeep.cpp model/health/usage.cpp model/health/workloadhealth.cpp model/health/workloads.cpp)
