@@ -164,12 +164,26 @@ class TestAwsRival : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    /// In rows, as Qt Test ends one that takes too long.
+    void nothingForeignIsTouchedAndNothingIsLeftUnsaid_data()
+    {
+        constexpr int kInRow = 1000;
+        QTest::addColumn<int>("first");
+        QTest::addColumn<int>("count");
+        const int begin = qEnvironmentVariableIntValue("CASTELLO_FIRST_SEED");
+        const int end = begin
+            + (qEnvironmentVariableIsSet("CASTELLO_INTERLEAVINGS")
+                    ? qEnvironmentVariableIntValue("CASTELLO_INTERLEAVINGS")
+                    : 50);
+        for (int first = begin; first < end; first += kInRow) {
+            QTest::addRow("from seed %d", first) << first << std::min(kInRow, end - first);
+        }
+    }
+
     void nothingForeignIsTouchedAndNothingIsLeftUnsaid()
     {
-        const int count = qEnvironmentVariableIsSet("CASTELLO_INTERLEAVINGS")
-            ? qEnvironmentVariableIntValue("CASTELLO_INTERLEAVINGS")
-            : 50;
-        const int first = qEnvironmentVariableIntValue("CASTELLO_FIRST_SEED");
+        QFETCH(const int, first);
+        QFETCH(const int, count);
         int launches = 0;
         int hindered = 0;
         for (int seed = first; seed < first + count; ++seed) {
