@@ -18,6 +18,7 @@
 #include "tests/support/windowstage.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
@@ -25,6 +26,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSpinBox>
+#include <QStyleOptionComboBox>
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -64,7 +66,7 @@ private Q_SLOTS:
     }
     void cleanup() { m_stage.reset(); }
 
-    void aSizeOfThreeDigitsIsShownWhole()
+    void aSizeOfThreeDigitsIsShownWholeWithItsUnit()
     {
         workspace().selection.select(u"groups.worker"_s);
         const auto dataDisk = [this]() -> const QLineEdit * {
@@ -76,6 +78,12 @@ private Q_SLOTS:
         };
         QTRY_VERIFY(dataDisk());
         QTRY_VERIFY(dataDisk()->width() > dataDisk()->fontMetrics().horizontalAdvance(u"1000"_s));
+        const auto *unit = dataDisk()->parent()->parent()->findChild<QComboBox *>(u"unit"_s);
+        QStyleOptionComboBox option;
+        option.initFrom(unit);
+        const QRect room = unit->style()->subControlRect(
+            QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, unit);
+        QVERIFY(room.width() > unit->fontMetrics().horizontalAdvance(u"MiB"_s));
     }
 
     void thePaletteStaysUnderThePointer()

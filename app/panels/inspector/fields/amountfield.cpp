@@ -91,8 +91,7 @@ AmountField::AmountField(const QStringList &usual, QWidget *parent)
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
     row->addWidget(m_number, 1);
-    m_unit->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // else “100” is cut to “10”
-    row->addWidget(m_unit, 1);
+    row->addWidget(m_unit);
     m_pause.setSingleShot(true);
     m_pause.setInterval(400ms);
     connect(&m_pause, &QTimer::timeout, this, &AmountField::tell);
