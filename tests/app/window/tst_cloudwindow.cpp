@@ -123,7 +123,9 @@ private Q_SLOTS:
                 ->beginRun({}));
         choose(stage, u"Lab as cloud"_s);
         QTRY_VERIFY(stage.window->findChild<QAbstractButton *>(u"resumeNow"_s));
+        QSignalSpy planned(&run, &RunController::planReady);
         stage.window->findChild<QAbstractButton *>(u"resumeNow"_s)->click();
+        QVERIFY(planned.wait(kLong));
         QCOMPARE(run.providerArgument(), u"lab/cloud"_s);
     }
 
