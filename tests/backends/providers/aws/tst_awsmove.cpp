@@ -197,7 +197,8 @@ private Q_SLOTS:
         QCOMPARE(stage.answering(u"shop"_s), 2);
         const QList<KeptVolume> atHome = loadVolumeList(*stage.at({}))->volumes;
         QCOMPARE(atHome.size(), 2);
-        for (const KeptVolume &volume : loadVolumeList(*stage.at(kCloud))->volumes) {
+        const QList<KeptVolume> inCloud = loadVolumeList(*stage.at(kCloud))->volumes;
+        for (const KeptVolume &volume : inCloud) {
             QVERIFY(!std::ranges::contains(atHome, volume.volume, &KeptVolume::volume));
         }
         const MoveOutlook back
