@@ -63,7 +63,7 @@ void addLeaves(const YamlValue &value, const QString &path, QMap<QString, QStrin
 bool isOwnTofuVariables(const QString &name, const QByteArray &text)
 {
     const auto sets = [&text](const QString &variable) {
-        const QRegularExpression line(u"^\\x{FEFF}?\\s*%1\\s*="_s.arg(variable),
+        const QRegularExpression line(u"^\\x{FEFF}?\\h*%1\\h*="_s.arg(variable),
             QRegularExpression::MultilineOption | QRegularExpression::UseUnicodePropertiesOption);
         return QString::fromUtf8(text).contains(line);
     };
