@@ -29,7 +29,7 @@ class RisingWithData(SampleCase):
             self.ok(self.bench.run("set", self.castle, key, value))
         self.assertIn("every claim begins empty", self.castello("deploy", "--yes").out)
         self.push_an_application()
-        self.castello("deploy", "--yes")  # waits for that commit
+        self.ok(self.bench.run(*on_lab("flux", "reconcile", self.castle)))  # by itself, Flux fetches once a minute
         self.assertEqual(self.fates("--destroy"), {"shop/data": "backed-up"})
         self.assertIn("no backup", self.castello("backups").out)
 
