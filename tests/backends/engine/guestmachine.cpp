@@ -6,12 +6,12 @@
 #include "backends/lab/guests/face/kubeconfigarchive.h"
 #include "backends/lab/guests/guestlogs.h"
 #include "backends/lab/guests/machinecalls.h"
-#include "backends/lab/guests/resources/resources.h"
 #include "backends/lab/guests/upgradecalls.h"
 #include "backends/talos/configdifference.h"
 #include "backends/talos/etcddata.h"
 #include "backends/talos/kubeconfigarchive.h"
 #include "backends/talos/talosresource.h"
+#include "tests/backends/engine/guestcaller.h"
 
 #include <QTimeZone>
 
@@ -26,13 +26,11 @@ namespace {
 using lab::GuestPark;
 using lab::MachineMethod;
 
-class GuestMachine : public MachineApi
+class GuestMachine : public MachineApi, private GuestCaller
 {
 public:
     GuestMachine(GuestWirePointer wire, SocketAddress endpoint, bool isMaintenance)
-        : m_wire(std::move(wire))
-        , m_endpoint(std::move(endpoint))
-        , m_isMaintenance(isMaintenance)
+        : GuestCaller(std::move(wire), std::move(endpoint), isMaintenance)
     { }
 
     Async<TalosVersion> version(std::stop_token stop) const override
@@ -419,9 +417,6 @@ private:
         co_return ownManifests(resources);
     }
 
-    template <class T>
-    using Work = std::function<lab::CallResult<T>(GuestPark &, lab::TalosMachine &)>;
-
     Async<BootstrapOutcome> begin(
         const QString &name, const Work<void> &work, std::stop_token stop) const
     {
@@ -471,119 +466,11 @@ private:
                 co_return taken;
             }
             next = log.end;
-            co_await Nap(self.m_wire->scheduler, std::chrono::seconds(1), stop);
+            co_await Nap(self.scheduler(), std::chrono::seconds(1), stop);
         }
     }
 
     static Async<void> refused(Error error) { co_return std::unexpected(std::move(error)); }
-
-    template <class T>
-    Async<T> ask(MachineMethod method,
-        Effect effect,
-        const QString &name,
-        Work<T> work,
-        std::stop_token stop) const
-    {
-        const auto answer = [self = *this, method, effect, work]() {
-            return self.answer<T>(method, effect, work);
-        };
-        return carry<T>(m_wire, m_endpoint.host + u' ' + name, effect, answer, std::move(stop));
-    }
-
-    template <class T>
-    Result<T> answer(MachineMethod method, Effect effect, const Work<T> &work) const
-    {
-        const lab::Endpoint *endpoint = m_wire->find(m_endpoint);
-        if (endpoint == nullptr) {
-            return failure(ErrorCode::Unreachable, u"nobody listens at %1"_s.arg(m_endpoint.host));
-        }
-        if ((endpoint->kind == lab::Endpoint::Kind::Maintenance) != m_isMaintenance) {
-            return failure(ErrorCode::PermissionDenied,
-                u"the certificate of %1 is another one"_s.arg(m_endpoint.host));
-        }
-        const auto allowed = lab::authorize(method, {u"os:admin"_s}, m_isMaintenance);
-        auto result = allowed ? work(m_wire->park, *m_wire->park.machine(endpoint->vmid))
-                              : lab::CallResult<T>(std::unexpected(allowed.error()));
-        if (!result) {
-            return std::unexpected(explainStatus(GrpcStatus(int(result.error().code)),
-                result.error().message,
-                m_endpoint.host,
-                effect)
-                    .error);
-        }
-        if constexpr (std::is_void_v<T>) {
-            return {};
-        } else {
-            return *std::move(result);
-        }
-    }
-
-    Async<QList<TalosResource>> list(TalosResourceType type, std::stop_token stop) const
-    {
-        return ask<QList<TalosResource>>(
-            MachineMethod::ReadResource,
-            Effect::Reads,
-            u"List %1"_s.arg(type.type),
-            [type](GuestPark &park, const lab::TalosMachine &machine) {
-                return lab::listResources({park, machine}, type.space, type.type)
-                    .transform([](const QList<lab::TalosResource> &resources) {
-                        QList<TalosResource> told;
-                        for (const lab::TalosResource &resource : resources) {
-                            told.append({resource.id, resource.spec});
-                        }
-                        return told;
-                    });
-            },
-            std::move(stop));
-    }
-
-    Async<TalosResource> get(TalosResourceType type, const QString &id, std::stop_token stop) const
-    {
-        return ask<TalosResource>(
-            MachineMethod::ReadResource,
-            Effect::Reads,
-            u"Get %1 %2"_s.arg(type.type, id),
-            [type, id](GuestPark &park, const lab::TalosMachine &machine) {
-                return lab::findResource({park, machine}, type.space, type.type, id)
-                    .transform([](const lab::TalosResource &resource) {
-                        return TalosResource {resource.id, resource.spec};
-                    });
-            },
-            std::move(stop));
-    }
-
-    template <class T>
-    Async<T> inspect(TalosResourceType type,
-        const QString &id,
-        Result<T> (*read)(const TalosResource &),
-        std::stop_token stop) const
-    {
-        return readOne(get(type, id, std::move(stop)), read);
-    }
-
-    Async<bool> holds(TalosResourceType type,
-        const QString &id,
-        bool (*test)(const TalosResource &),
-        std::stop_token stop) const
-    {
-        return testOne(get(type, id, std::move(stop)), test);
-    }
-
-    template <class T>
-    static Async<T> readOne(Async<TalosResource> asked, Result<T> (*read)(const TalosResource &))
-    {
-        CASTELLO_CO_TRY(resource, std::move(asked));
-        co_return read(resource);
-    }
-
-    static Async<bool> testOne(Async<TalosResource> asked, bool (*test)(const TalosResource &))
-    {
-        const auto resource = co_await std::move(asked);
-        if (!resource && resource.error().code != ErrorCode::NotFound) {
-            co_return std::unexpected(resource.error());
-        }
-        co_return resource &&test(*resource);
-    }
 
     static Async<Secret> unpack(Async<Secret> asked)
     {
@@ -619,10 +506,6 @@ private:
         co_return std::ranges::any_of(extensions,
             [&name](const TalosResource &resource) { return isExtension(resource, name); });
     }
-
-    GuestWirePointer m_wire;
-    SocketAddress m_endpoint;
-    bool m_isMaintenance;
 };
 
 } // namespace
