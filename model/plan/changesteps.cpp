@@ -289,7 +289,7 @@ QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> 
         chain.then(StepKind::UpdateConfig);
     }
     chain.then(StepKind::AwaitReady, {kubernetes});
-    if (isDrained || draft.world.machines.value(machine.id).isCordonedByUs) {
+    if (isDrained || mayBeCordonedByUs(draft, machine)) {
         chain.then(StepKind::Uncordon);
     }
     return chain.last();
@@ -371,10 +371,20 @@ Result<Plan> planRestart(const Castle &castle,
     }
     addStart(chain, *machine);
     chain.then(StepKind::AwaitReady);
-    if (isDrained || seen.isCordonedByUs) {
+    if (isDrained || mayBeCordonedByUs(draft, *machine)) {
         chain.then(StepKind::Uncordon);
     }
     return draft.plan;
+}
+
+bool mayBeCordonedByUs(const PlanDraft &draft, const Machine &machine)
+{
+    const ObservedVm *vm = draft.findVm(machine.id);
+    const bool isHidden = !draft.world.isKubernetesReachable
+        && machine.role == MachineRole::ControlPlane
+        && std::ranges::count(draft.wanted, MachineRole::ControlPlane, &Machine::role) < 3
+        && vm != nullptr && mayHoldData(draft, *vm);
+    return isHidden || draft.world.machines.value(machine.id).isCordonedByUs;
 }
 
 bool startsWithShutdown(const PlanDraft &draft, const Machine &machine)

@@ -23,6 +23,10 @@ namespace castello {
 /// before.
 [[nodiscard]] bool startsWithShutdown(const PlanDraft &draft, const Machine &machine);
 
+/// Whether it is, or nobody can tell: with fewer than three control planes, Kubernetes is away
+/// while one of them restarts.
+[[nodiscard]] bool mayBeCordonedByUs(const PlanDraft &draft, const Machine &machine);
+
 /// What is done to the VM itself.
 void addVmChanges(StepChain &chain, const QList<Difference> &differences);
 /// Whether the machine's config is among the differences.

@@ -146,7 +146,7 @@ void addReadiness(PlanDraft &draft)
         if (!isUp(draft, machine.id) || !seen.isReady) {
             draft.add(machineStep(draft, StepKind::AwaitReady, machine), after);
         }
-        if (seen.isCordonedByUs && !draft.isRemade(machine.id)) {
+        if (mayBeCordonedByUs(draft, machine) && !draft.isRemade(machine.id)) {
             draft.add(machineStep(draft, StepKind::Uncordon, machine),
                 after + QList {stepId(StepKind::AwaitReady, machine.name)});
         }

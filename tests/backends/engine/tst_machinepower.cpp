@@ -19,6 +19,7 @@ private Q_SLOTS:
     void destroysWhatIsUnderHa();
     void restartsOneAfterTheOtherUnderHa();
     void waitsWhileTalosDrains();
+    void uncordonsALoneControlPlaneAfterARestartThatBrokeOff();
 
 private:
     void enter(const Castle &castle);
@@ -119,6 +120,24 @@ void TestMachinePower::waitsWhileTalosDrains()
     QCOMPARE(log.filter(u"terminating now"_s), QStringList());
     QVERIFY(m_stage->universe.scheduler.now() - begin > 5min);
     QCOMPARE(runningMachines(), 1);
+}
+
+/// While it is off, nobody can ask Kubernetes for the cordon.
+void TestMachinePower::uncordonsALoneControlPlaneAfterARestartThatBrokeOff()
+{
+    enter(CastleBuilder().controlPlanes(1).workers(1).withoutLonghorn().castle());
+    m_stage->castle.groups[0].memory = Mebibytes::fromGibibytes(8);
+    std::stop_source stop;
+    m_stage->arrived = [&](const QString &) {
+        if (runningMachines() == 1) {
+            stop.request_stop();
+        }
+    };
+    QVERIFY(!m_stage->run(Plan::Purpose::Deploy, stop.get_token())->value().isComplete());
+    m_stage->arrived = {};
+    QCOMPARE(runningMachines(), 1);
+    QCOMPARE(run(Plan::Purpose::Deploy), QString());
+    QVERIFY(m_stage->plan(Plan::Purpose::Deploy)->value().plan.isEmpty());
 }
 
 QTEST_GUILESS_MAIN(TestMachinePower)
