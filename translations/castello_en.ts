@@ -14443,6 +14443,10 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>the castle spans %1, and a command works on all of it; leave --provider out</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

@@ -14460,6 +14460,10 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>Public address</source>
         <translation>Indirizzo pubblico</translation>
     </message>
+    <message>
+        <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
+        <translation>AWS non ha istanze %1 libere in questa zona, quindi %2 è di nuovo in esecuzione come %3. Ripeti il deploy più tardi, o con un altro tipo di istanza; fino ad allora una macchina in drain non accetta pod</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

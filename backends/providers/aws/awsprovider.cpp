@@ -3,6 +3,7 @@
 #include "backends/providers/aws/awsprovider.h"
 
 #include "backends/providers/aws/api/account.h"
+#include "backends/providers/aws/api/refusals.h"
 #include "backends/providers/aws/balancersteps.h"
 #include "backends/providers/aws/claimtags.h"
 #include "backends/providers/aws/instancesteps.h"
@@ -146,9 +147,10 @@ public:
         if (order.kind == StepKind::CreateVm) {
             CASTELLO_CO_TRY(id, launchMachine(work, order));
             order.vm = id;
+        } else if (isOfResource) {
+            CASTELLO_CO_CHECK(converge(work, [&] { return nextOfResource(m_at, order, stop); }));
         } else {
-            const auto next = isOfResource ? nextOfResource : nextOfInstance;
-            CASTELLO_CO_CHECK(converge(work, [&] { return next(m_at, order, stop); }));
+            CASTELLO_CO_CHECK(changeInstance(work, order));
         }
         if (order.kind == StepKind::DeleteResource || order.kind == StepKind::DestroyVm) {
             co_return StepResult {Text::tr("is gone")};
@@ -224,7 +226,25 @@ public:
     }
 
 private:
+    Async<void> changeInstance(Work work, StepOrder order) const
+    {
+        if (order.kind == StepKind::ConfigureVm && !m_formerTypes.contains(order.vm)) {
+            if (const auto vm = co_await read({{}, order.vm}, work.stop); vm && *vm) {
+                m_formerTypes.insert(order.vm, (*vm)->aws.instanceType);
+            }
+        }
+        const auto done
+            = co_await converge(work, [&] { return nextOfInstance(m_at, order, work.stop); });
+        const QString former
+            = order.kind == StepKind::StartVm ? m_formerTypes.take(order.vm) : QString();
+        if (!done && !former.isEmpty() && causeOf(done.error()) == Cause::NoCapacity) {
+            co_return co_await takeResizeBack(work, order, former, done.error());
+        }
+        co_return done;
+    }
+
     TenancyPointer m_at;
+    mutable QHash<QString, QString> m_formerTypes; ///< by instance, from its resize to its start
     mutable ProviderWorld m_resources; ///< of the last look that was not quick
 };
 

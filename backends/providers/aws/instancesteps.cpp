@@ -223,4 +223,20 @@ Async<Move> nextOfInstance(TenancyPointer at, StepOrder order, std::stop_token s
     co_return nextOfPower(at, order, *instance, stop);
 }
 
+Async<void> takeResizeBack(Work work, StepOrder order, QString formerType, Error refusal)
+{
+    const QString refused = instanceTypeOf(awsOf(work.at->castle), *order.wanted);
+    order.wanted->aws.instanceType = formerType;
+    for (const StepKind kind : {StepKind::ConfigureVm, StepKind::StartVm}) {
+        order.kind = kind;
+        CASTELLO_CO_CHECK(
+            converge(work, [&] { return nextOfInstance(work.at, order, work.stop); }));
+    }
+    co_return failure(refusal.code,
+        Text::tr("AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with "
+                 "another instance type; a machine that was drained takes no pods until then")
+            .arg(refused, order.subject, formerType),
+        refusal.detail);
+}
+
 } // namespace castello::aws

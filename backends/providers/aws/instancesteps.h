@@ -23,4 +23,9 @@ namespace castello::aws {
 /// is not surely ours any more.
 [[nodiscard]] Async<Move> nextOfInstance(TenancyPointer at, StepOrder order, std::stop_token stop);
 
+/// After a StartVm that AWS refused for want of the new instance type: starts it as the type that
+/// it had. Always an error, which says how the machine is now.
+[[nodiscard]] Async<void> takeResizeBack(
+    Work work, StepOrder order, QString formerType, Error refusal);
+
 } // namespace castello::aws

@@ -263,6 +263,22 @@ private Q_SLOTS:
         QCOMPARE(stage.region.instances.size(), 2);
     }
 
+    void aResizeToASoldOutTypeLeavesNoMachineOff()
+    {
+        AwsStage stage(small());
+        QCOMPARE(failureOf(stage), QString());
+        const Inventory before = stage.inventory();
+        const Castle unchanged = stage.castle;
+        QCOMPARE(stage.universe.cloud.setHabit(u"sold-out"_s, u"t3.large"_s), QString());
+        stage.castle.groups[0].memory = Mebibytes::fromGibibytes(8);
+        CASTELLO_SAYS(failureOf(stage), u"runs as a t3.medium again");
+        QCOMPARE(stage.inventory(), before);
+        stage.castle = unchanged;
+        QCOMPARE(failureOf(stage), QString());
+
+        QVERIFY(isAtRest(stage));
+    }
+
     void throttlingOnlySlowsItDown()
     {
         AwsStage stage;
