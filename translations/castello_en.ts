@@ -4791,6 +4791,10 @@ Click to add it, or drag it onto the canvas.</source>
         <source>an invalid address, authority or login of a source</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a region that this release does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -14332,10 +14336,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 has too little memory for Talos; take a larger instance type</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14445,6 +14445,18 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello knows no region %1; check its name, as a rehearsal accepts any</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello knows no region %1; did you mean %2? A rehearsal accepts any</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

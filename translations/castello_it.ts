@@ -4797,6 +4797,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>machines in a cloud and elsewhere</source>
         <translation>macchine in un cloud e altrove</translation>
     </message>
+    <message>
+        <source>a region that this release does not know</source>
+        <translation>una regione che questa versione non conosce</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -14397,10 +14401,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>le API di Talos e Kubernetes saranno aperte solo a %1</translation>
     </message>
     <message>
-        <source>Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
-        <translation>Scrivi fino a %1 zone con le loro lettere: [a, b, c] in zones, [%2/a] nella chiave hosts di un gruppo</translation>
-    </message>
-    <message>
         <source>%1 has too little memory for Talos; take a larger instance type</source>
         <translation>%1 ha troppo poca memoria per Talos; scegli un tipo di istanza più grande</translation>
     </message>
@@ -14463,6 +14463,18 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
         <translation>AWS non ha istanze %1 libere in questa zona, quindi %2 è di nuovo in esecuzione come %3. Ripeti il deploy più tardi, o con un altro tipo di istanza; fino ad allora una macchina in drain non accetta pod</translation>
+    </message>
+    <message>
+        <source>Castello knows no region %1; check its name, as a rehearsal accepts any</source>
+        <translation>Castello non conosce la regione %1; controllane il nome, perché una prova le accetta tutte</translation>
+    </message>
+    <message>
+        <source>Castello knows no region %1; did you mean %2? A rehearsal accepts any</source>
+        <translation>Castello non conosce la regione %1; intendevi %2? Una prova le accetta tutte</translation>
+    </message>
+    <message>
+        <source>Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
+        <translation>Zone errate, ripetute o troppe; scrivine fino a %1 con le loro lettere: [a, b, c] in zones, [%2/a] nella chiave hosts di un gruppo</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/providerkeys.h"
 
+#include "model/castle/nearestkey.h"
 #include "model/providers/providerkind.h"
 
 #include <ranges>
@@ -10,12 +11,13 @@ namespace castello::grammar {
 
 namespace {
 
-/// Of the usual kind where the type is wrong, so that everything else is still looked at.
+/// Of the nearest kind where the type is wrong, or else the usual one, so that everything else is
+/// still looked at.
 const ProviderSettings &blankFor(const YamlValue *provider)
 {
     const YamlValue *type = provider ? provider->find(u"type") : nullptr;
     for (const ProviderSettings &blank : blankProviders()) {
-        if (type && type->text() == kindOf(blank).type) {
+        if (type && !nearestKey(type->text(), {kindOf(blank).type}).isEmpty()) {
             return blank;
         }
     }

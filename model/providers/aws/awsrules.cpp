@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
+#include "model/castle/nearestkey.h"
 #include "model/providers/aws/awslayout.h"
 #include "model/providers/aws/awsparts.h"
 #include "model/providers/aws/instancetypes.h"
@@ -27,6 +28,10 @@ constexpr auto kAwsEntries = std::to_array<RuleEntry>({
         "AWS",
         QT_TRANSLATE_NOOP(
             "castello::RuleCatalogue", "a network or an address that a VPC cannot have")},
+    {"aws-region",
+        Severity::Warning,
+        "AWS",
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a region that this release does not know")},
     {"aws-talos",
         Severity::Error,
         "AWS",
@@ -38,6 +43,25 @@ constexpr auto kAwsEntries = std::to_array<RuleEntry>({
         QT_TRANSLATE_NOOP("castello::RuleCatalogue", "an invalid region or zone")},
 });
 
+/// AWS opens new ones, so another is no error. Source: botocore 1.45.8, data/partitions.json.
+void checkRegionIsKnown(const QString &region, const QStringList &path, Findings &findings)
+{
+    static const QStringList known
+        = u"af-south-1 ap-east-1 ap-east-2 ap-northeast-1 ap-northeast-2 ap-northeast-3 ap-south-1 ap-south-2 ap-southeast-1 ap-southeast-2 ap-southeast-3 ap-southeast-4 ap-southeast-5 ap-southeast-6 ap-southeast-7 ca-central-1 ca-west-1 eu-central-1 eu-central-2 eu-north-1 eu-south-1 eu-south-2 eu-west-1 eu-west-2 eu-west-3 il-central-1 me-central-1 me-south-1 me-west-1 mx-central-1 sa-east-1 sa-west-1 us-east-1 us-east-2 us-gov-east-1 us-gov-west-1 us-west-1 us-west-2"_s
+              .split(u' ');
+    if (known.contains(region)) {
+        return;
+    }
+    const QString nearest = nearestKey(region, known);
+    findings.warning("aws-region",
+        path,
+        nearest.isEmpty()
+            ? Text::tr("Castello knows no region %1; check its name, as a rehearsal accepts any")
+                  .arg(region)
+            : Text::tr("Castello knows no region %1; did you mean %2? A rehearsal accepts any")
+                  .arg(region, nearest));
+}
+
 void checkRegion(const Castle &replica, Findings &findings)
 {
     static const QRegularExpression region(u"\\A[a-z]{2}(-[a-z]+)+-[0-9]+\\z"_s);
@@ -47,12 +71,18 @@ void checkRegion(const Castle &replica, Findings &findings)
         findings.error("provider-region",
             {u"providers"_s, key, u"region"_s},
             Text::tr("“%1” is no region; write one like eu-central-1").arg(awsOf(replica).region));
+    } else {
+        checkRegionIsKnown(awsOf(replica).region, {u"providers"_s, key, u"region"_s}, findings);
     }
     const QStringList zones = zonesOf(replica);
-    if (zones.filter(letter).size() != zones.size() || zones.size() > kMostZones) {
+    QStringList written = awsOf(replica).hosts;
+    if (zones.filter(letter).size() != zones.size() || zones.size() > kMostZones
+        || written.removeDuplicates() > 0) {
         findings.error("provider-region",
             {u"providers"_s, key, u"zones"_s},
-            Text::tr("Write up to %1 zones by their letters: [a, b, c] in zones, [%2/a] in a "
+            Text::tr("Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, "
+                     "c] in zones, "
+                     "[%2/a] in a "
                      "group's hosts")
                 .arg(kMostZones)
                 .arg(key));

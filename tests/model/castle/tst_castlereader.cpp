@@ -44,6 +44,7 @@ private Q_SLOTS:
     void missesRequiredKeys_data();
     void missesRequiredKeys();
     void findsEverythingAtOnce();
+    void aMisspelledTypeIsTheOnlyFaultOfItsProvider();
     void saysWhere();
     void stopsAtAnotherKindOfDocument_data();
     void stopsAtAnotherKindOfDocument();
@@ -254,6 +255,15 @@ void TestCastleReader::findsEverythingAtOnce()
     }
     rules.sort();
     QCOMPARE(rules, (QStringList {u"bad-value"_s, u"missing-key"_s, u"unknown-key"_s}));
+}
+
+void TestCastleReader::aMisspelledTypeIsTheOnlyFaultOfItsProvider()
+{
+    const auto findings
+        = readCastle(sampleWith(u"providers.cloud"_s, "{type: AWS, region: eu-central-1}"))
+              .diagnostics;
+    QCOMPARE(findings.size(), 1);
+    QCOMPARE(findings.first().subject, u"providers.cloud.type"_s);
 }
 
 void TestCastleReader::saysWhere()

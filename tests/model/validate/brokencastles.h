@@ -41,6 +41,15 @@ inline QList<BrokenCastle> brokenCastles()
         u"provider-region"_s,
         u"providers.cloud = {type: aws, region: Frankfurt}\n"_s + inCloud.chopped(1),
         u"providers.cloud.region"_s);
+    row("a region that is misspelled",
+        u"aws-region"_s,
+        u"providers.cloud = {type: aws, region: eu-centrl-1}\n"_s + inCloud.chopped(1),
+        u"providers.cloud.region"_s);
+    row("a zone twice",
+        u"provider-region"_s,
+        u"providers.cloud = {type: aws, region: eu-central-1, zones: [a, a]}\n"_s
+            + inCloud.chopped(1),
+        u"providers.cloud.zones"_s);
     row("machines at home and in a cloud",
         u"provider-mixed"_s,
         cloud + u"groups.worker.hosts = [cloud/a]"_s,
