@@ -14312,10 +14312,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14432,19 +14428,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they are healthy there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>this is still pending although it ran, so the move stops here; run it again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>the castle spans %1, and a command works on all of it; leave --provider out</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14457,6 +14445,38 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik has no address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting up to ten minutes for an answer at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what is left of %1 stays, because these hosts fail at %2: %3. Mend that and move again; or, if they need not answer, destroy %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These hosts answer at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik answers at %1. This computer does not trust its certificate for these hosts, so they got no request: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they answer there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is switched off without a last backup, and destroyed once the applications answer at %2, which gets none of its volumes. Only their earlier backups stay.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -14345,10 +14345,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>3 di 3: distruggere %1</translation>
     </message>
     <message>
-        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they are healthy there.</source>
-        <translation>Dopo il backup, %1 viene spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Quando lì sono sane, il cluster di partenza viene distrutto.</translation>
-    </message>
-    <message>
         <source>this is still pending although it ran, so the move stops here; run it again</source>
         <translation>questa operazione risulta ancora da fare anche se è stata eseguita, quindi lo spostamento si ferma qui; eseguilo di nuovo</translation>
     </message>
@@ -14379,10 +14375,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>the castle spans %1, and a command works on all of it; leave --provider out</source>
         <translation>il castello è distribuito su %1, e un comando agisce su tutto; ometti --provider</translation>
-    </message>
-    <message>
-        <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
-        <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni sono sane su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
     </message>
     <message>
         <source>%1 has smaller or fewer disks than the castle says, and Castello changes none at AWS. Write the old values again; add a group with the new ones, then take the old one out</source>
@@ -14461,10 +14453,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Indirizzo pubblico</translation>
     </message>
     <message>
-        <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
-        <translation>AWS non ha istanze %1 libere in questa zona, quindi %2 è di nuovo in esecuzione come %3. Ripeti il deploy più tardi, o con un altro tipo di istanza; fino ad allora una macchina in drain non accetta pod</translation>
-    </message>
-    <message>
         <source>Castello knows no region %1; check its name, as a rehearsal accepts any</source>
         <translation>Castello non conosce la regione %1; controllane il nome, perché una prova le accetta tutte</translation>
     </message>
@@ -14475,6 +14463,38 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, c] in zones, [%2/a] in a group&apos;s hosts</source>
         <translation>Zone errate, ripetute o troppe; scrivine fino a %1 con le loro lettere: [a, b, c] in zones, [%2/a] nella chiave hosts di un gruppo</translation>
+    </message>
+    <message>
+        <source>Traefik has no address</source>
+        <translation>Traefik non ha un indirizzo</translation>
+    </message>
+    <message>
+        <source>Waiting up to ten minutes for an answer at %1: %2</source>
+        <translation>In attesa, per dieci minuti al massimo, di una risposta da %1: %2</translation>
+    </message>
+    <message>
+        <source>what is left of %1 stays, because these hosts fail at %2: %3. Mend that and move again; or, if they need not answer, destroy %1</source>
+        <translation>ciò che resta di %1 rimane, perché su %2 questi host non funzionano: %3. Correggi e ripeti lo spostamento; oppure, se non devono rispondere, distruggi %1</translation>
+    </message>
+    <message>
+        <source>These hosts answer at %1: %2</source>
+        <translation>Questi host rispondono su %1: %2</translation>
+    </message>
+    <message>
+        <source>Traefik answers at %1. This computer does not trust its certificate for these hosts, so they got no request: %2</source>
+        <translation>Traefik risponde su %1. Questo computer non si fida del suo certificato per questi host, che quindi non hanno ricevuto richieste: %2</translation>
+    </message>
+    <message>
+        <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
+        <translation>AWS non ha istanze %1 libere in questa zona, quindi %2 è di nuovo in esecuzione come %3. Ripeti il deploy più tardi, o con un altro tipo di istanza; fino ad allora una macchina in drain non accetta pod</translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they answer there.</source>
+        <translation>Dopo il backup, %1 viene spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Quando lì rispondono, il cluster di partenza viene distrutto.</translation>
+    </message>
+    <message>
+        <source>%1 is switched off without a last backup, and destroyed once the applications answer at %2, which gets none of its volumes. Only their earlier backups stay.</source>
+        <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni rispondono su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
     </message>
 </context>
 <context>

@@ -147,8 +147,10 @@ int runApplication(int argc, char **argv)
     if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
         return Console(false).fail(ready.error());
     }
-    const Console console(
-        arguments->isJson, providerArgument(arguments->isLab(), arguments->provider));
+    const Console console(arguments->isJson,
+        arguments->target.isEmpty() // else there are two places, and the command tells them apart
+            ? providerArgument(arguments->isLab(), arguments->provider)
+            : QString());
     const Interrupt interrupt;
     QTimer::singleShot(0, &application, [&] {
         runCommand(commands().value(arguments->command), *arguments, &console, interrupt.token());

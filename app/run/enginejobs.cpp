@@ -16,6 +16,7 @@
 #include "model/plan/providerplanner.h"
 #include "model/plan/volumesteps.h"
 #include "model/providers/providerkind.h"
+#include "model/text/suggestions.h"
 
 namespace castello {
 
@@ -268,6 +269,12 @@ Async<void> resetLabJob(std::stop_token stop)
         co_return std::unexpected(deadline.explain(done.error()));
     }
     co_return {};
+}
+
+QString JobSite::providerArgument() const
+{
+    return castello::providerArgument(
+        place == Place::Lab, castle.replica.value_or(Replica()).provider);
 }
 
 } // namespace castello

@@ -32,6 +32,9 @@ struct JobSite
     QString file; ///< the path of the castle file
     std::shared_ptr<KeyStore> keys; ///< used in the engine's thread only
     ProviderLogins logins {}; ///< the same
+
+    /// As Site::providerArgument.
+    [[nodiscard]] QString providerArgument() const;
 };
 
 /// What a job tells while it is on; called in the engine's thread.

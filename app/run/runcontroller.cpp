@@ -3,6 +3,7 @@
 #include "app/run/runcontroller.h"
 
 #include "app/run/runcontroller_p.h"
+#include "backends/engine/errorsat.h"
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/run/journal.h"
@@ -219,7 +220,9 @@ bool RunController::revealSecrets(const RevealHandler &then)
         return false;
     }
     d->engine.start<QList<GeneratedFile>>(
-        [site = *site, token = d->stopReveal.get_token()] { return revealJob(site, token); },
+        [site = *site, token = d->stopReveal.get_token()] {
+            return withErrorsAt(site.providerArgument(), revealJob(site, token));
+        },
         this,
         then);
     return true;
@@ -233,7 +236,9 @@ bool RunController::readKubeconfig(const KubeconfigHandler &then)
         return false;
     }
     d->engine.start<QByteArray>(
-        [site = *site, token = d->stopReveal.get_token()] { return kubeconfigJob(site, token); },
+        [site = *site, token = d->stopReveal.get_token()] {
+            return withErrorsAt(site.providerArgument(), kubeconfigJob(site, token));
+        },
         this,
         then);
     return true;
@@ -248,7 +253,7 @@ bool RunController::steerFlux(FluxOrder order, const QString &part, const FluxHa
     }
     d->engine.start<QList<ObservedKustomization>>(
         [site = *site, order, part, token = d->stopReveal.get_token()] {
-            return fluxJob(site, order, part, token);
+            return withErrorsAt(site.providerArgument(), fluxJob(site, order, part, token));
         },
         this,
         then);

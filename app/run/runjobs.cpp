@@ -22,17 +22,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString atSite(const JobSite &site, const QString &text)
-{
-    return suggestedAt(providerArgument(site.place == Place::Lab,
-                           site.castle.replica.value_or(Replica()).provider),
-        text);
-}
-
 RunReport atSite(const JobSite &site, RunReport report)
 {
     for (QString *text : {&report.summary, &report.remains, &report.remedy}) {
-        *text = atSite(site, *text);
+        *text = suggestedAt(site.providerArgument(), *text);
     }
     return report;
 }
@@ -336,9 +329,9 @@ void RunController::Private::run()
     JobListener listener;
     listener.onEvents = [this, site = *site](QList<RunEvent> events) {
         for (RunEvent &event : events) {
-            event.message = atSite(site, event.message);
+            event.message = suggestedAt(site.providerArgument(), event.message);
             if (event.error) {
-                event.error->message = atSite(site, event.error->message);
+                event.error->message = suggestedAt(site.providerArgument(), event.error->message);
             }
         }
         engine.tell(q, [this, events] {

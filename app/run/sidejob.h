@@ -4,6 +4,7 @@
 
 #include "app/run/enginethread.h"
 #include "app/run/runcontroller.h"
+#include "backends/engine/errorsat.h"
 
 namespace castello {
 
@@ -40,7 +41,11 @@ public:
     template <class T>
     void startAt(JobSite job, SiteWork<T> work, std::function<void(Result<T>)> then)
     {
-        start<T>([=](const std::stop_token &stop) { return atSite<T>(job, work, stop); }, then);
+        start<T>(
+            [=](const std::stop_token &stop) {
+                return withErrorsAt(job.providerArgument(), atSite<T>(job, work, stop));
+            },
+            then);
     }
 
     /// For the work that is started next: what it calls over there, `handler` gets here.

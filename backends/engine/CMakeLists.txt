@@ -30,6 +30,7 @@ target_sources(castello_engine PRIVATE
     flux/fluxstate.cpp
     flux/inventory.cpp
     flux/longhorn.cpp
+    flux/websites.cpp
     flux/workloads.cpp
     folders.cpp
     health/deathproof.cpp

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/move.h"
 
+#include "backends/engine/errorsat.h"
+#include "backends/engine/flux/websites.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/site.h"
 #include "backends/engine/volumes/volumeobserver.h"
@@ -80,11 +82,40 @@ Result<void> emptyVolumeList(const Site &site)
 
 Async<PlannedWorld> planLeaving(SitePointer source, bool isWithoutData, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(planned, makePlan(source, Plan::Purpose::Destroy, stop));
+    CASTELLO_CO_TRY(planned,
+        withErrorsAt(source->providerArgument(), makePlan(source, Plan::Purpose::Destroy, stop)));
     if (isWithoutData) {
         planned.plan = withoutData(planned.plan);
     }
     co_return planned;
+}
+
+Async<PlannedWorld> planArriving(const SitePointer &target, std::stop_token stop)
+{
+    return withErrorsAt(
+        target->providerArgument(), makePlan(target, Plan::Purpose::Deploy, std::move(stop)));
+}
+
+Async<void> requireAnswers(
+    SitePointer source, ClusterPointer target, steps::Say say, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(answers, awaitWebsites(target, say, stop));
+    if (!answers.failing.isEmpty()) {
+        co_return failure(ErrorCode::Unreachable,
+            Text::tr("what is left of %1 stays, because these hosts fail at %2: %3. Mend that and "
+                     "move again; or, if they need not answer, destroy %1")
+                .arg(source->castle.name, target->castle.name, answers.failing.join(", "_L1)));
+    }
+    if (!answers.answering.isEmpty()) {
+        say(Text::tr("These hosts answer at %1: %2")
+                .arg(answers.ingress, answers.answering.join(", "_L1)));
+    }
+    if (!answers.untrusted.isEmpty()) {
+        say(Text::tr("Traefik answers at %1. This computer does not trust its certificate for "
+                     "these hosts, so they got no request: %2")
+                .arg(answers.ingress, answers.untrusted.join(", "_L1)));
+    }
+    co_return {};
 }
 
 } // namespace
@@ -93,7 +124,7 @@ Async<MoveOutlook> checkMove(
     SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
 {
     CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
-    CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
+    CASTELLO_CO_TRY(arriving, planArriving(target, stop));
     if (leaving.cluster->ownership.ours.isEmpty() && arriving.cluster->ownership.ours.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("%1 has no machines, so there is nothing to move; a deploy makes %2")
@@ -122,11 +153,14 @@ Async<MoveOutlook> checkMove(
         .transform([&outlook] { return outlook; });
 }
 
-Async<MoveStep> nextOfMove(
-    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
+Async<MoveStep> nextOfMove(SitePointer source,
+    SitePointer target,
+    bool isWithoutData,
+    steps::Say say,
+    std::stop_token stop)
 {
     CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
-    CASTELLO_CO_TRY(there, observe(target, {}, stop));
+    CASTELLO_CO_TRY(there, withErrorsAt(target->providerArgument(), observe(target, {}, stop)));
     if (const auto one = requireOneCluster(*leaving.cluster, *there); !one) {
         co_return std::unexpected(one.error());
     }
@@ -144,7 +178,7 @@ Async<MoveStep> nextOfMove(
             co_return std::unexpected(handed.error());
         }
     }
-    CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
+    CASTELLO_CO_TRY(arriving, planArriving(target, stop));
     if (!arriving.plan.isEmpty()) {
         co_return MoveStep {MoveStage::Arrival, arriving};
     }
@@ -154,7 +188,7 @@ Async<MoveStep> nextOfMove(
         co_return std::unexpected(whole.error());
     }
     if (!leaving.plan.isEmpty()) {
-
+        CASTELLO_CO_CHECK(requireAnswers(source, arriving.cluster, say, stop));
         co_return MoveStep {MoveStage::Clearing, leaving};
     }
     // Else a later deploy there would back up under the names of the target's volumes.

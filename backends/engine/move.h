@@ -7,7 +7,8 @@
 namespace castello {
 
 /// Takes a castle from one provider to another with the data of its volumes: docs/aws.md. Each
-/// stage follows from what lives, so that a move that was interrupted goes on where it was.
+/// stage follows from what lives, so that a move that was interrupted goes on where it was. As
+/// there are two places, each error says in its suggested commands which it means.
 
 enum class MoveStage {
     Departure, ///< the last backup at the source, whose machines are switched off
@@ -41,9 +42,14 @@ struct MoveOutlook
 
 /// The next stage. For Arrival it hands the source's list of volumes to the target; for Done it
 /// empties the source's. The source is cleared only when the target's plan is empty: every machine
-/// Ready, every volume restored, and every application healthy as Flux sees it.
-/// Errors: as checkMove and makePlan; Conflict (a volume has not arrived).
-[[nodiscard]] Async<MoveStep> nextOfMove(
-    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop);
+/// Ready, every volume restored, and every application healthy as Flux sees it; and when no host of
+/// its Ingresses fails (flux/websites.h). `say` is told what came of those.
+/// Errors: as checkMove and makePlan; Conflict (a volume has not arrived); Unreachable (a host
+/// fails).
+[[nodiscard]] Async<MoveStep> nextOfMove(SitePointer source,
+    SitePointer target,
+    bool isWithoutData,
+    std::function<void(const QString &)> say,
+    std::stop_token stop);
 
 } // namespace castello

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/site.h"
 
+#include "model/text/suggestions.h"
+
 #include <QTimeZone>
 
 namespace castello {
@@ -15,6 +17,11 @@ QDateTime wholeSeconds(std::chrono::system_clock::time_point time)
 QDateTime Site::now() const
 {
     return wholeSeconds(time());
+}
+
+QString Site::providerArgument() const
+{
+    return castello::providerArgument(isLab, castle.replica.value_or(Replica()).provider);
 }
 
 } // namespace castello

@@ -76,6 +76,8 @@ struct Site
     /// What time it is for the castle, the same for every program and computer that asks. In whole
     /// seconds.
     [[nodiscard]] QDateTime now() const;
+    /// What `--provider` says to mean this place; empty = where the castle's groups say.
+    [[nodiscard]] QString providerArgument() const;
     [[nodiscard]] bool hasAccess() const { return secrets->access.has_value(); }
     /// Precondition: hasAccess.
     [[nodiscard]] const ClusterAccess &access() const { return *secrets->access; }

@@ -91,7 +91,9 @@ class BothSkies(SampleCase):
         stuck = self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err
         self.assertRegex(stuck, "“castello destroy FILE --provider lab/cloud --without-data”.*at-cloud.*“castello deploy FILE --provider lab”")
         self.castello("set", "groups.worker.instanceType", "t3a.xlarge")
-        self.assertIn("lives as tazlab-cloud", self.castello("move", "--to", "cloud", "--yes", *on_lab()).out)
+        moved = self.castello("move", "--to", "cloud", "--yes", *on_lab())
+        self.assertIn("lives as tazlab-cloud", moved.out)
+        self.assertRegex(moved.err, r"Traefik answers at \S+\.elb\..*does not trust.*: page.example.org")
         self.assertNotIn("switched off", self.castello("move", "--to", "cloud", *on_lab()).out)
         self.assertEqual({vm["host"] for vm in self.bench.control(request="status")["vms"]}, {"eu-central-1a"})
 

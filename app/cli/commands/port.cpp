@@ -5,6 +5,7 @@
 #include "app/cli/runsite.h"
 #include "app/cli/showplan.h"
 #include "app/cli/showport.h"
+#include "backends/engine/errorsat.h"
 #include "backends/engine/move.h"
 #include "backends/engine/observer.h"
 #include "model/base/text.h"
@@ -68,9 +69,9 @@ void showOutlook(
             : outlook.carriesData
             ? Text::tr(
                   "%1 is backed up and switched off, and its applications are away until %2 has "
-                  "restored the data. The old cluster is destroyed once they are healthy there.")
+                  "restored the data. The old cluster is destroyed once they answer there.")
             : Text::tr("%1 is switched off without a last backup, and destroyed once the "
-                       "applications are healthy at %2, which gets none of its volumes. Only their "
+                       "applications answer at %2, which gets none of its volumes. Only their "
                        "earlier backups stay."))
             .arg(source.castle.name, target.castle.name));
     if (!outlook.forgotten.isEmpty()) {
@@ -80,9 +81,12 @@ void showOutlook(
     }
 }
 
-QString providerOf(const Site &site)
+Async<SitePointer> siteFor(
+    Arguments arguments, const OpenedCastle &opened, const QString &provider, std::stop_token stop)
 {
-    return providerArgument(site.isLab, site.castle.replica.value_or(Replica()).provider);
+    arguments.provider = cloudsOf(opened.castle).contains(provider) ? provider : QString();
+    return withErrorsAt(providerArgument(arguments.isLab(), arguments.provider),
+        openSite(arguments, opened, std::move(stop)));
 }
 
 /// For a move that is held up while the source is off.
@@ -91,10 +95,10 @@ QString wayBack(const Site &source, const Site &target)
     return Text::tr("%1 is switched off and has its data. To give up the move: %2, delete %3 if it "
                     "is there, then %4.")
         .arg(source.castle.name,
-            suggestedAt(providerOf(target), u"“castello destroy FILE --without-data”"_s),
+            suggestedAt(target.providerArgument(), u"“castello destroy FILE --without-data”"_s),
             QDir::toNativeSeparators(
                 QDir(target.filesFolder).filePath(ownFile(target.castle, kVolumeListFile))),
-            suggestedAt(providerOf(source), u"“castello deploy FILE”"_s));
+            suggestedAt(source.providerArgument(), u"“castello deploy FILE”"_s));
 }
 
 } // namespace
@@ -132,13 +136,8 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
     if (!from) {
         co_return std::unexpected(from.error());
     }
-    Arguments at = arguments;
-    const QStringList clouds = cloudsOf(opened->castle);
-    at.provider = clouds.contains(*from) ? *from : QString();
-
-    CASTELLO_CO_TRY(source, openSite(at, *opened, stop));
-    at.provider = clouds.contains(arguments.target) ? arguments.target : QString();
-    CASTELLO_CO_TRY(target, openSite(at, *opened, stop));
+    CASTELLO_CO_TRY(source, siteFor(arguments, *opened, *from, stop));
+    CASTELLO_CO_TRY(target, siteFor(arguments, *opened, arguments.target, stop));
     const auto sourceJournal = takeJournal(*source);
     const auto targetJournal
         = sourceJournal.and_then([&](const auto &) { return takeJournal(*target); });
@@ -159,14 +158,15 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         !consent) {
         co_return std::unexpected(consent.error());
     }
+    const auto say = [console](const QString &line) { console->note(line); };
     // Where nobody was asked, no stage may run.
     for (auto done = outlook.hasArrived ? std::optional(MoveStage::Clearing) : std::nullopt;;) {
-        CASTELLO_CO_TRY(next, nextOfMove(source, target, arguments.isWithoutData, stop));
+        CASTELLO_CO_TRY(next, nextOfMove(source, target, arguments.isWithoutData, say, stop));
         if (next.stage == MoveStage::Done) {
             break;
         }
         const Site &site = next.stage == MoveStage::Arrival ? *target : *source;
-        const Console there(console->isJson(), providerOf(site));
+        const Console there(console->isJson(), site.providerArgument());
         there.print(headingOf(next.stage, outlook, *source, *target));
         showPlan(there, next.planned->plan);
         if (done >= next.stage) {
@@ -175,13 +175,14 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
                     "this is still pending although it ran, so the move stops here; run it again"));
         }
         CASTELLO_CO_TRY(isComplete,
-            runShown(*next.planned,
-                next.stage == MoveStage::Arrival ? *targetJournal : *sourceJournal,
-                &there,
-                stop));
+            withErrorsAt(site.providerArgument(),
+                runShown(*next.planned,
+                    next.stage == MoveStage::Arrival ? *targetJournal : *sourceJournal,
+                    &there,
+                    stop)));
         if (!isComplete) {
             if (next.stage == MoveStage::Arrival && outlook.canGoBack) {
-                Console(console->isJson()).note(wayBack(*source, *target)); // names two places
+                console->note(wayBack(*source, *target));
             }
             co_return 1;
         }

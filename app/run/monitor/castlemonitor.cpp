@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/monitor/castlemonitor.h"
 
+#include "backends/engine/errorsat.h"
 #include "backends/engine/health/healthwatch.h"
 #include "model/edit/itempath.h"
 #include "model/generate/storagemachines.h"
@@ -188,7 +189,8 @@ void CastleMonitor::startLog(SideJob &job,
     const LogListener relayed {job.relay(listener.onLines), job.relay(listener.onBreak)};
     job.start<void>(
         [=, shared = m_shared](const std::stop_token &stop) {
-            return readCastleLog(*site, shared->lookout.lock(), order, relayed, stop);
+            return withErrorsAt(site->providerArgument(),
+                readCastleLog(*site, shared->lookout.lock(), order, relayed, stop));
         },
         then);
 }
@@ -316,8 +318,9 @@ void CastleMonitor::begin()
     const TellNews relay
         = m_watch.relay<HealthNews>([this](const HealthNews &news) { take(news); });
     m_watch.start<void>(
-        [site, shared = m_shared, relay](
-            const std::stop_token &stop) { return watchCastle(*site, shared, relay, stop); },
+        [site, shared = m_shared, relay](const std::stop_token &stop) {
+            return withErrorsAt(site->providerArgument(), watchCastle(*site, shared, relay, stop));
+        },
         [this](const Result<void> &outcome) { ended(outcome); });
     setPhase(Phase::Looking);
 }

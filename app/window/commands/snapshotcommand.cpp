@@ -3,8 +3,10 @@
 #include "app/window/commands/snapshotcommand.h"
 
 #include "app/run/enginethread.h"
+#include "backends/engine/errorsat.h"
 #include "backends/engine/folders.h"
 #include "backends/engine/observer.h"
+#include "backends/engine/site.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/opening/lab/rehearsal.h"
 #include "backends/opening/opensite.h"
@@ -47,7 +49,8 @@ Async<KeptEtcd> carryOut(Order order, EtcdProgress progress, std::stop_token sto
 {
     CASTELLO_CO_TRY(site, openPlace(order, stop));
     CASTELLO_CO_TRY(cluster, locate(site, stop));
-    CASTELLO_CO_TRY(kept, backUpEtcd(cluster, {}, progress, stop));
+    CASTELLO_CO_TRY(
+        kept, withErrorsAt(site->providerArgument(), backUpEtcd(cluster, {}, progress, stop)));
     co_return kept;
 }
 

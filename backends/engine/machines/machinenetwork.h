@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/http/addressmap.h"
+#include "backends/http/httptransport.h"
 #include "backends/kubernetes/kubernetesclient.h"
 #include "backends/talos/machineapi.h"
 #include "backends/talos/talosaccess.h"
@@ -30,6 +31,10 @@ public:
         = 0;
     /// Errors: as KubernetesClient::create.
     [[nodiscard]] virtual Result<KubernetesClient> kubernetes(KubernetesAccess access) const = 0;
+    /// To `https://HOST` at this ingress, wherever the name leads, and with the trust of a browser.
+    [[nodiscard]] virtual std::shared_ptr<const HttpTransport> website(
+        SocketAddress ingress, QString host) const
+        = 0;
 };
 
 class SocketNetwork : public MachineNetwork
@@ -44,6 +49,8 @@ public:
     [[nodiscard]] Async<TalosPresence> presence(
         SocketAddress endpoint, TalosAccess access, std::stop_token stop) const override;
     [[nodiscard]] Result<KubernetesClient> kubernetes(KubernetesAccess access) const override;
+    [[nodiscard]] std::shared_ptr<const HttpTransport> website(
+        SocketAddress ingress, QString host) const override;
 
 private:
     std::shared_ptr<const AddressMap> m_addresses;

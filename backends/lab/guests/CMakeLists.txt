@@ -18,6 +18,7 @@ target_sources(castello_lab_guests PRIVATE
     flux/kustomizecontroller.cpp
     flux/longhorn.cpp
     flux/sourcecontroller.cpp
+    flux/traefik.cpp
     etcdarchive.cpp
     etcdcalls.cpp
     etcdcluster.cpp

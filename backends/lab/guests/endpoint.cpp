@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/endpoint.h"
 
+#include "backends/lab/guests/flux/traefik.h"
 #include "backends/lab/guests/guestpark.h"
 
 #include <QUrl>
@@ -14,6 +15,7 @@ namespace {
 
 constexpr quint16 kTalosPort = 50000;
 constexpr quint16 kKubernetesPort = 6443;
+constexpr quint16 kHttpsPort = 443;
 
 Endpoint endpointOf(const TalosMachine &machine, Endpoint::Kind kind, quint16 port)
 {
@@ -85,6 +87,36 @@ std::vector<Endpoint> endpointsOf(const TalosMachine &machine)
     return open;
 }
 
+/// Traefik's node port on every machine that is Ready, and its address on the first of them.
+void addIngresses(const GuestPark &park, std::vector<Endpoint> &open)
+{
+    QHash<const TalosCluster *, TraefikPorts> known;
+    for (const auto &[vmid, machine] : park.machines()) {
+        const bool runs = machine->stage() == TalosMachine::Stage::Running && machine->address();
+        const TalosCluster *cluster = runs ? machine->cluster(park) : nullptr;
+        if (cluster == nullptr || park.isIsolated(*machine)) {
+            continue;
+        }
+        if (!known.contains(cluster)) {
+            known.insert(cluster, traefikPorts(cluster->objects));
+        }
+        TraefikPorts &ports = known[cluster];
+        const KubernetesNode *member = ports.nodePort != 0 || ports.address
+            ? cluster->kubernetes.findNode(machine->hostname())
+            : nullptr;
+        if (member == nullptr || member->ready != KubernetesNode::Ready::Yes) {
+            continue;
+        }
+        if (ports.nodePort != 0) {
+            open.push_back(endpointOf(*machine, Endpoint::Kind::Ingress, ports.nodePort));
+        }
+        if (const auto address = std::exchange(ports.address, std::nullopt)) {
+            open.push_back(endpointOf(*machine, Endpoint::Kind::Ingress, kHttpsPort));
+            open.back().address = *address;
+        }
+    }
+}
+
 } // namespace
 
 std::vector<Endpoint> openEndpoints(const GuestPark &park)
@@ -100,6 +132,7 @@ std::vector<Endpoint> openEndpoints(const GuestPark &park)
             }
         }
     }
+    addIngresses(park, open);
     return open;
 }
 

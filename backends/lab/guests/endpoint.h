@@ -19,13 +19,14 @@ struct Endpoint
         Maintenance, ///< Talos before it has a configuration: nobody is asked who they are
         Talos,
         Kubernetes,
+        Ingress, ///< Traefik, with the certificate that it makes for itself
     };
     Kind kind = Kind::Maintenance;
     int vmid = 0;
     IpAddress address;
     quint16 port = 0;
     int boot = 0; ///< counts the machine's starts: a restarted server has a new certificate
-    /// Signs the server's certificate and the clients'; empty in maintenance.
+    /// Signs the server's certificate and the clients'; empty in maintenance and for the ingress.
     CertificateAndKey authority;
     QStringList dnsNames;
     QList<IpAddress> certificateAddresses;

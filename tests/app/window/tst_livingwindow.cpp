@@ -3,6 +3,7 @@
 // The window beside a castle that lives in a lab: it sees trouble, shows logs and acts.
 #include "app/panels/living/livingtable.h"
 #include "app/panels/living/logview.h"
+#include "app/run/sidejob.h"
 #include "app/window/workbench.h"
 #include "backends/lab/client/labpaths.h"
 #include "tests/backends/git/person.h"
@@ -206,6 +207,20 @@ private Q_SLOTS:
         qputenv("TERMINAL", terminal.toUtf8());
         command("cluster.shell")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(test::contentOf(terminal + u".out"_s).startsWith("blog-"), kLong);
+    }
+
+    void anOperationsErrorSuggestsCommandsForTheLab()
+    {
+        SideJob job(&workspace().run);
+        QString said;
+        job.startAt<void>(
+            workspace().run.livingSite().value(),
+            [](SitePointer, std::stop_token) -> Async<void> {
+                co_return failure(ErrorCode::Conflict, u"“castello uncordon FILE worker-1”"_s);
+            },
+            [&said](const Result<void> &outcome) { said = outcome.error().message; });
+        QTRY_COMPARE_WITH_TIMEOUT(
+            said, u"“castello uncordon FILE --provider lab worker-1”"_s, kLong);
     }
 
     void asksBeforeItLeavesARestart()

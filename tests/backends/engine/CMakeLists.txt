@@ -43,3 +43,4 @@ castello_add_test(tst_folders LINK castello_engine)
 castello_add_test(files/tst_generatedfolder LINK castello_engine)
 castello_add_test(tst_machineidentity LINK castello_engine)
 set_tests_properties(tst_killpoints PROPERTIES COST 700 TIMEOUT 7200) # every moment, in ./dev soak
+castello_add_test(tst_website LINK castello_engine castello_test_http)

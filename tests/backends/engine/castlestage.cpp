@@ -86,7 +86,7 @@ void CastleStage::connectToAws(Site &site, GuestWire &wire)
         site.castle.replica->provider, makeAws(client.value(), site.castle, site.clock));
     wire.route = [this](const SocketAddress &dialled) {
         const auto behind = universe.cloud.guests.route(dialled.host, dialled.port);
-        return behind ? behind->first.toString() : QString();
+        return behind ? SocketAddress {behind->first.toString(), behind->second} : SocketAddress();
     };
 }
 

@@ -3,6 +3,7 @@
 #include "tests/backends/engine/guestnetwork.h"
 
 #include "backends/http/httpclient.h"
+#include "backends/lab/guests/face/ingressserver.h"
 #include "backends/lab/guests/face/kuberneteswatch.h"
 #include "tests/backends/engine/guestmachine.h"
 
@@ -77,6 +78,43 @@ private:
     SocketAddress m_endpoint;
 };
 
+/// One host behind the ingress at an address.
+class GuestWebsite : public HttpTransport
+{
+public:
+    GuestWebsite(GuestWirePointer wire, SocketAddress ingress, QString host)
+        : m_wire(std::move(wire))
+        , m_ingress(std::move(ingress))
+        , m_host(std::move(host))
+    { }
+
+    [[nodiscard]] SocketAddress endpoint() const override { return {m_host, 443}; }
+
+    [[nodiscard]] Async<HttpResponse> send(
+        HttpRequest request, std::chrono::milliseconds, std::stop_token stop) const override
+    {
+        const auto answer = [self = *this]() -> Result<HttpResponse> {
+            const lab::Endpoint *open = self.m_wire->find(self.m_ingress);
+            if (open == nullptr || open->kind != lab::Endpoint::Kind::Ingress) {
+                return failure(
+                    ErrorCode::Unreachable, u"nobody listens at %1"_s.arg(self.m_ingress.host));
+            }
+            return HttpResponse {
+                lab::serveIngress(self.m_host, self.m_wire->park, open->vmid).status, {}, {}, {}};
+        };
+        return carry<HttpResponse>(m_wire,
+            u"https://"_s + m_host + QString::fromLatin1(request.target),
+            Effect::Reads,
+            answer,
+            stop);
+    }
+
+private:
+    GuestWirePointer m_wire;
+    SocketAddress m_ingress;
+    QString m_host;
+};
+
 Async<TalosPresence> lookWhoIsThere(
     GuestWirePointer wire, SocketAddress address, TalosAccess access, std::stop_token stop)
 {
@@ -119,6 +157,12 @@ Result<KubernetesClient> GuestNetwork::kubernetes(KubernetesAccess access) const
     return httpsEndpoint(access.server).transform([this](const SocketAddress &endpoint) {
         return KubernetesClient(std::make_shared<const GuestKubernetes>(m_wire, endpoint));
     });
+}
+
+std::shared_ptr<const HttpTransport> GuestNetwork::website(
+    SocketAddress ingress, QString host) const
+{
+    return std::make_shared<const GuestWebsite>(m_wire, std::move(ingress), std::move(host));
 }
 
 } // namespace castello::test

@@ -21,6 +21,8 @@ public:
     [[nodiscard]] Async<TalosPresence> presence(
         SocketAddress endpoint, TalosAccess access, std::stop_token stop) const override;
     [[nodiscard]] Result<KubernetesClient> kubernetes(KubernetesAccess access) const override;
+    [[nodiscard]] std::shared_ptr<const HttpTransport> website(
+        SocketAddress ingress, QString host) const override;
 
 private:
     GuestWirePointer m_wire;

@@ -10,9 +10,9 @@ using namespace Qt::StringLiterals;
 
 const lab::Endpoint *GuestWire::find(const SocketAddress &address) const
 {
-    const QString host = route ? route(address) : address.host;
+    const SocketAddress guest = route ? route(address) : address;
     const auto it = std::ranges::find_if(park.endpoints(), [&](const lab::Endpoint &open) {
-        return open.address.toString() == host && open.port == address.port;
+        return open.address.toString() == guest.host && open.port == guest.port;
     });
     return it == park.endpoints().cend() ? nullptr : &*it;
 }

@@ -20,8 +20,8 @@ struct GuestWire
     std::function<Fate(const QString &)> fate;
     std::function<void(const QString &)> arrived; ///< right before it is carried out
 
-    /// From the name or address that is dialled to that of a guest; none = they are the same.
-    std::function<QString(const SocketAddress &)> route {};
+    /// From what is dialled to the address and port of a guest; none = they are the same.
+    std::function<SocketAddress(const SocketAddress &)> route {};
 
     /// Who listens there; null = nobody.
     [[nodiscard]] const lab::Endpoint *find(const SocketAddress &address) const;

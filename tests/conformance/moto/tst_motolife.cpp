@@ -109,8 +109,8 @@ private:
             const auto api = std::ranges::find(
                 universe.guests.endpoints(), lab::Endpoint::Kind::Kubernetes, &lab::Endpoint::kind);
             return dialled.host.contains(u".elb.") && api != universe.guests.endpoints().end()
-                ? api->address.toString()
-                : dialled.host;
+                ? SocketAddress {api->address.toString(), dialled.port}
+                : dialled;
         };
         const auto transport = m_moto.transport();
         const auto relay = std::make_shared<const Relay>(transport->endpoint(),

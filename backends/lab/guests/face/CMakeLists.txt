@@ -30,6 +30,7 @@ target_sources(castello_lab_guests_face PRIVATE
     callqueue.cpp
     clientroles.cpp
     guestface.cpp
+    ingressserver.cpp
     kubeconfigarchive.cpp
     kubeletapi.cpp
     kubernetesapi.cpp

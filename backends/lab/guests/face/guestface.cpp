@@ -3,6 +3,7 @@
 #include "backends/lab/guests/face/guestface.h"
 
 #include "backends/lab/guests/face/guestserver.h"
+#include "backends/lab/guests/face/ingressserver.h"
 #include "backends/lab/guests/face/kubernetesserver.h"
 #include "backends/lab/guests/face/talosserver.h"
 
@@ -41,7 +42,8 @@ void GuestFace::opened(const Endpoint &endpoint)
 {
     auto server = endpoint.kind == Endpoint::Kind::Kubernetes
         ? KubernetesServer::start(m_park, endpoint)
-        : TalosServer::start(m_park, endpoint);
+        : endpoint.kind == Endpoint::Kind::Ingress ? IngressServer::start(m_park, endpoint)
+                                                   : TalosServer::start(m_park, endpoint);
     if (!server) {
         // To the client it is a port that nobody opened, as with a machine whose CA is broken.
         qCWarning(log).noquote() << "vm" << endpoint.vmid << "port" << endpoint.port

@@ -13,8 +13,8 @@ namespace castello::lab {
 
 class GuestServer;
 
-/// Real sockets for everything that the guests have open: Talos's gRPC and Kubernetes's HTTPS, on
-/// ports of 127.0.0.1 that it enters in the wire map. Lives in the thread of the core.
+/// Real sockets for everything that the guests have open: Talos's gRPC, Kubernetes's and Traefik's
+/// HTTPS, on ports of 127.0.0.1 that it enters in the wire map. Lives in the thread of the core.
 class GuestFace final : public EndpointListener
 {
 public:

@@ -29,6 +29,11 @@ Result<CertificateAndKey> serverCertificate(const Endpoint &endpoint)
     }
     profile.notBefore = QDateTime::currentDateTimeUtc().addSecs(-kClockSkewSeconds);
     profile.isServer = true;
+    if (endpoint.kind == Endpoint::Kind::Ingress) { // Source: Traefik, pkg/tls/generate
+        profile.keyType = KeyType::EcdsaP256;
+        profile.commonName = u"TRAEFIK DEFAULT CERT"_s;
+        return createSelfSigned(profile);
+    }
     if (endpoint.kind == Endpoint::Kind::Maintenance) {
         profile.commonName = u"maintenance-service.talos.dev"_s;
         return createSelfSigned(profile);

@@ -4,6 +4,7 @@
 
 #include "backends/lab/guests/flux/charts.h"
 #include "backends/lab/guests/flux/longhorn.h"
+#include "backends/lab/guests/flux/traefik.h"
 #include "backends/lab/guests/objects/conditions.h"
 
 #include <QJsonArray>
@@ -74,6 +75,9 @@ void HelmController::uninstall(
     const QString refusal
         = !isLeft && chartOf(release) == u"longhorn" ? uninstallLonghorn(objects) : QString();
     if (refusal.isEmpty()) {
+        if (!isLeft && chartOf(release) == u"traefik") {
+            removeTraefikService(objects);
+        }
         m_installs.remove(key);
         objects.letGo(key);
         return;
@@ -114,6 +118,9 @@ void HelmController::tick(ObjectStore &objects, Scheduler::Time now)
             if (chart == u"longhorn") {
                 setLonghornUp(objects, release["spec"_L1]["values"_L1].toObject(), now);
             }
+        }
+        if (isDone && chart == u"traefik") {
+            keepTraefikService(objects, release, now);
         }
         QJsonObject status = release["status"_L1].toObject();
         status["observedGeneration"_L1] = generation;

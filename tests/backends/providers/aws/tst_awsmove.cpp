@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/errorsat.h"
 #include "backends/engine/move.h"
 #include "backends/engine/volumes/takeback.h"
 #include "tests/backends/engine/volumes/datastage.h"
@@ -55,7 +56,11 @@ public:
             return may.error().toString();
         }
         for (;; --stages) {
-            const auto next = wait(nextOfMove(source, target, isWithoutData, {}));
+            const auto next = wait(nextOfMove(source,
+                target,
+                isWithoutData,
+                [this](const QString &line) { said += line + u'\n'; },
+                {}));
             if (!next || next->stage == MoveStage::Done || stages == 0) {
                 return !next ? next.error().toString() : next->planned ? u"not done"_s : QString();
             }
@@ -72,7 +77,30 @@ public:
         }
     }
 
+    /// The `page` at page.example.org, behind Traefik.
+    void publish()
+    {
+        castle.components.metallb
+            = MetalLb {parsed<AddressRange>(u"192.168.1.240-192.168.1.250"_s)};
+        castle.components.traefik = Traefik();
+        castle.apps[u"page"_s].host = u"page.example.org"_s;
+        QCOMPARE(failureOf(*this), QString());
+    }
+
+    /// A person's own Ingress. Flux finds it healthy, whatever it leads to.
+    void pushIngress(const QByteArray &spec)
+    {
+        Person(open()->workloads->remote.url)
+            .change({{u"apps/tazlab/ingress.yaml"_s,
+                         "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: "
+                         "shop, name: shop}, spec: "
+                             + spec + "}\n"},
+                {u"apps/tazlab/kustomization.yaml"_s, "resources: [shop.yaml, ingress.yaml]\n"}});
+        pass(3min);
+    }
+
     bool isWithoutData = false;
+    QString said;
 
 private:
     static Castle castleWith(const QString &target)
@@ -109,7 +137,7 @@ private Q_SLOTS:
         }
     }
 
-    void homeStaysWhileTheApplicationsDoNotAnswer()
+    void homeStaysWhileAnApplicationCrashes()
     {
         MovingStage stage;
         QCOMPARE(stage.move({}, kCloud, 1), u"not done"_s);
@@ -119,6 +147,58 @@ private Q_SLOTS:
         stage.universe.guests.mishaps = {};
         QCOMPARE(stage.move({}, kCloud), QString());
         QVERIFY(stage.universe.world.vms.empty());
+    }
+
+    void theApplicationsAreAskedThroughTheBalancerAndAtTraefiksAddress()
+    {
+        MovingStage stage;
+        stage.publish();
+        QCOMPARE(stage.move({}, kCloud), QString());
+        CASTELLO_SAYS(stage.said, u".elb.eu-central-1.invalid: page.example.org");
+        QCOMPARE(stage.move(kCloud, {}), QString());
+        CASTELLO_SAYS(stage.said, u"answer at 192.168.1.240: page.example.org");
+    }
+
+    void homeStaysWhileAnIngressLeadsToNoPod()
+    {
+        MovingStage stage;
+        stage.publish();
+        const QByteArray rules = "rules: [{host: shop.example.org, http: {paths: [{path: /cart, "
+                                 "backend: {service: {name: typo}}}]}}]}";
+        stage.pushIngress('{' + rules);
+        const QString why = stage.move({}, kCloud);
+        CASTELLO_SAYS(why, u"fail at tazlab-cloud: shop.example.org (HTTP 503). Mend");
+        QCOMPARE(stage.said.count(u"Waiting"), 1);
+        QCOMPARE(stage.universe.world.vms.size(), 2);
+        stage.pushIngress("{ingressClassName: nginx, " + rules); // which is not Traefik's to serve
+        QCOMPARE(stage.move({}, kCloud), QString());
+        QVERIFY(stage.universe.world.vms.empty());
+    }
+
+    void homeStaysWhileTheBalancerLetsNoVisitorThrough()
+    {
+        MovingStage stage;
+        stage.publish();
+        QCOMPARE(stage.move({}, kCloud, 1), u"not done"_s);
+        const auto loseVisits = [](const QString &call) {
+            return call.startsWith(u"https://") ? Fate::NeverSent : Fate::Answered;
+        };
+        const auto usual = std::exchange(stage.fate, loseVisits);
+        CASTELLO_SAYS(stage.move({}, kCloud), u"page.example.org (no answer)");
+        QCOMPARE(stage.universe.world.vms.size(), 2);
+        stage.fate = usual;
+        QCOMPARE(stage.move({}, kCloud), QString());
+    }
+
+    void anErrorSuggestsCommandsForThePlaceThatItIsOf()
+    {
+        MovingStage stage;
+        const auto fail = []() -> Async<void> {
+            co_return failure(ErrorCode::Conflict, u"see “castello health FILE”"_s);
+        };
+        CASTELLO_SAYS(
+            stage.wait(withErrorsAt(stage.at(kCloud)->providerArgument(), fail())).error().message,
+            u"FILE --provider lab/cloud”");
     }
 
     void homeStaysWhenTheTargetWasDeployedWithoutItsData()

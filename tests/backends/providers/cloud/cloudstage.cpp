@@ -52,7 +52,9 @@ void CloudStage::connect(const std::shared_ptr<Site> &site, GuestWire &wire)
     (void)universe.factory.handle({"POST", "/schematics", {}, {}, canonicalText(schematic)});
     const QString image
         = u"%1/%2/aws-amd64.raw"_s.arg(schematicId(schematic), castle.versions.talos);
-    wire.route = [this](const SocketAddress &dialled) { return cloud.route(dialled.host); };
+    wire.route = [this](const SocketAddress &dialled) {
+        return SocketAddress {cloud.route(dialled.host), dialled.port};
+    };
     site->providers.insert(kProvider,
         cloudProvider({kProvider, image, &cloud, std::make_shared<GuestWire>(wire), site->clock}));
 }

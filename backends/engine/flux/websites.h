@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/engine/steps/fluxrequests.h"
+
+namespace castello {
+
+/// What came of asking for each host of a cluster's Ingresses.
+struct WebsiteAnswers
+{
+    QString ingress; ///< the name or address that was dialled; empty = Traefik has none
+    QStringList answering {};
+    /// Traefik was reached, with a certificate that this computer does not trust: nothing was sent.
+    QStringList untrusted {};
+    QStringList failing {}; ///< each with its reason
+};
+
+/// Sends `GET` by HTTPS through the provider's balancer or Traefik's address, wherever the hosts'
+/// names lead, until none is failing or ten minutes are over. Any status below 500 is an answer.
+/// Without Traefik nobody is asked.
+/// Precondition: hasAccess. Errors: those of the Kubernetes API; Cancelled.
+[[nodiscard]] Async<WebsiteAnswers> awaitWebsites(
+    ClusterPointer cluster, steps::Say say, std::stop_token stop);
+
+} // namespace castello

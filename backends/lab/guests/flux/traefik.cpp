@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/lab/guests/flux/traefik.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace castello::lab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ObjectKey traefikService()
+{
+    return {u"v1"_s, u"Service"_s, u"traefik"_s, u"traefik"_s};
+}
+
+/// The one that it asks for, else the first of a pool of MetalLB or Cilium; empty without a pool.
+QString balancerAddress(const ObjectStore &objects, const QJsonValue &annotations)
+{
+    const QString ofMetalLb = objects.list(u"metallb.io/v1beta1"_s, u"IPAddressPool"_s)
+                                  .value(0)
+                                  .value(u"spec")[u"addresses"][0]
+                                  .toString();
+    const QString ofCilium = objects.list(u"cilium.io/v2"_s, u"CiliumLoadBalancerIPPool"_s)
+                                 .value(0)
+                                 .value(u"spec")[u"blocks"][0][u"start"]
+                                 .toString();
+    if (!ofMetalLb.isEmpty()) {
+        return annotations[u"metallb.io/loadBalancerIPs"].toString(ofMetalLb.section(u'-', 0, 0));
+    }
+    return ofCilium.isEmpty() ? QString() : annotations[u"lbipam.cilium.io/ips"].toString(ofCilium);
+}
+
+bool hasReadyPod(
+    const ObjectStore &objects, const KubernetesCluster &kubernetes, const ObjectKey &service)
+{
+    const QJsonObject *found = objects.find(service);
+    const QJsonObject selector
+        = found ? found->value(u"spec")[u"selector"].toObject() : QJsonObject();
+    const auto serves = [&](const QJsonObject &deployment) {
+        const QJsonValue labels = deployment[u"spec"][u"template"][u"metadata"][u"labels"];
+        const auto matches = [&](const QString &key) { return labels[key] == selector[key]; };
+        const auto isReady = [name = keyOf(deployment).name, &service](const Pod &pod) {
+            return pod.isReady && pod.space == service.space && pod.app == name;
+        };
+        return std::ranges::all_of(selector.keys(), matches)
+            && std::ranges::any_of(kubernetes.pods(), isReady);
+    };
+    return !selector.isEmpty()
+        && std::ranges::any_of(objects.list(u"apps/v1"_s, u"Deployment"_s, service.space), serves);
+}
+
+} // namespace
+
+void keepTraefikService(ObjectStore &objects, const QJsonObject &release, Scheduler::Time now)
+{
+    const QJsonValue values = release[u"spec"][u"values"];
+    const QString type = values[u"service"][u"spec"][u"type"].toString(u"LoadBalancer"_s);
+    QJsonObject port {{u"name"_s, u"websecure"_s}, {u"port"_s, 443}};
+    port.insert(u"nodePort", values[u"ports"][u"websecure"][u"nodePort"]);
+    const QJsonObject spec {{u"type"_s, type}, {u"ports"_s, QJsonArray {port}}};
+    if (const QJsonObject *known = objects.find(traefikService());
+        !known || known->value(u"spec") != spec) {
+        (void)objects.apply(
+            objectOf(traefikService(), {{u"spec"_s, spec}}), u"helm-controller"_s, true, now);
+    }
+    const QString address = type == u"LoadBalancer"
+        ? balancerAddress(objects, values[u"service"][u"annotations"])
+        : QString();
+    QJsonObject balancer;
+    if (!address.isEmpty()) {
+        balancer[u"ingress"] = QJsonArray {QJsonObject {{u"ip"_s, address}}};
+    }
+    objects.setStatus(traefikService(), {{u"loadBalancer"_s, balancer}});
+}
+
+void removeTraefikService(ObjectStore &objects)
+{
+    objects.remove(traefikService());
+}
+
+TraefikPorts traefikPorts(const ObjectStore &objects)
+{
+    const QJsonObject *service = objects.find(traefikService());
+    if (service == nullptr) {
+        return {};
+    }
+    const auto address
+        = IpAddress::parse((*service)[u"status"][u"loadBalancer"][u"ingress"][0][u"ip"].toString());
+    return {quint16((*service)[u"spec"][u"ports"][0][u"nodePort"].toInt()),
+        address ? std::optional(*address) : std::nullopt};
+}
+
+int ingressStatus(
+    const ObjectStore &objects, const KubernetesCluster &kubernetes, const QString &host)
+{
+    for (const QJsonObject &ingress : objects.list(u"networking.k8s.io/v1"_s, u"Ingress"_s)) {
+        for (const QJsonValue rule : ingress[u"spec"][u"rules"].toArray()) {
+            if (rule[u"host"] == host) {
+                const QString service
+                    = rule[u"http"][u"paths"][0][u"backend"][u"service"][u"name"].toString();
+                return hasReadyPod(objects,
+                           kubernetes,
+                           {u"v1"_s, u"Service"_s, keyOf(ingress).space, service})
+                    ? 200
+                    : 503;
+            }
+        }
+    }
+    return 404;
+}
+
+} // namespace castello::lab

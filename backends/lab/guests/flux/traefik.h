@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "backends/lab/guests/kubernetescluster.h"
+#include "backends/lab/guests/objects/objectstore.h"
+
+/// Traefik as its chart installs it, by HTTPS alone. Source: traefik-helm-chart 41.3.0,
+/// values.yaml and templates/service.yaml.
+namespace castello::lab {
+
+/// The Service of a release that is installed. A load balancer's address comes once there is a
+/// pool.
+void keepTraefikService(ObjectStore &objects, const QJsonObject &release, Scheduler::Time now);
+void removeTraefikService(ObjectStore &objects);
+
+/// Where its entry point `websecure` is reached from outside the cluster.
+struct TraefikPorts
+{
+    quint16 nodePort = 0; ///< of every machine; 0 = none that anybody knows
+    std::optional<IpAddress> address; ///< with port 443
+};
+[[nodiscard]] TraefikPorts traefikPorts(const ObjectStore &objects);
+
+/// Of a request for this host: 404 without an Ingress, 503 while no pod behind that is ready
+/// (`allowEmptyServices`, on since chart 31), else 200.
+[[nodiscard]] int ingressStatus(
+    const ObjectStore &objects, const KubernetesCluster &kubernetes, const QString &host);
+
+} // namespace castello::lab
