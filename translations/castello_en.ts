@@ -14479,6 +14479,18 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>%1 is switched off without a last backup, and destroyed once the applications answer at %2, which gets none of its volumes. Only their earlier backups stay.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>the castle lives at this cloud as %1, after the key that its provider had; call providers.%2 “%3” again, or destroy it under that key first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; “castello move” brings the data here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS has no %1 free in this zone, and %2 did not start as a %3 again either: it is off. Deploy later, or with another instance type</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

@@ -14496,6 +14496,18 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>%1 is switched off without a last backup, and destroyed once the applications answer at %2, which gets none of its volumes. Only their earlier backups stay.</source>
         <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni rispondono su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
     </message>
+    <message>
+        <source>the castle lives at this cloud as %1, after the key that its provider had; call providers.%2 “%3” again, or destroy it under that key first</source>
+        <translation>il castello esiste su questo cloud come %1, dal nome che aveva il suo provider; rinomina providers.%2 di nuovo in “%3”, oppure distruggilo prima con quel nome</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; “castello move” brings the data here</source>
+        <translation>i dati del castello sono in un altro cluster, come dice %1, e questo deploy ne crea un secondo. --provider sceglie il luogo; “castello move” porta qui i dati</translation>
+    </message>
+    <message>
+        <source>AWS has no %1 free in this zone, and %2 did not start as a %3 again either: it is off. Deploy later, or with another instance type</source>
+        <translation>AWS non ha istanze %1 libere in questa zona, e %2 non è ripartita nemmeno come %3: è spenta. Ripeti il deploy più tardi, o con un altro tipo di istanza</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

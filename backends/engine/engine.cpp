@@ -21,6 +21,7 @@
 #include "model/base/text.h"
 #include "model/plan/ownership.h"
 #include "model/plan/planner.h"
+#include "model/plan/plannotes.h"
 
 #include <algorithm>
 
@@ -161,8 +162,19 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
         planned.plan.notes += notes;
         co_return planned;
     }
+    // First: the name says where the secrets and the list of volumes are looked for.
+    if (const auto named = requireNameOfVms(site->castle, cluster->ownership); !named) {
+        co_return std::unexpected(named.error());
+    }
     if (const auto own = requireOwnVolumes(*site, world.volumes); !own) {
         co_return std::unexpected(own.error());
+    }
+    if (const QString list = livingListElsewhere(*site);
+        !list.isEmpty() && cluster->ownership.ours.isEmpty()) {
+        notes.append(Text::tr(
+            "the castle's data lives in another cluster, as %1 says, and this deploy makes a "
+            "second one. --provider chooses the place; “castello move” brings the data here")
+                .arg(list));
     }
     if (!site->hasAccess() && hasConfiguredMachines(*cluster)) {
         co_return failure(ErrorCode::NotFound,

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/castle/providerkeys.h"
 
-#include "model/castle/nearestkey.h"
 #include "model/providers/providerkind.h"
 
 #include <ranges>
@@ -11,17 +10,23 @@ namespace castello::grammar {
 
 namespace {
 
-/// Of the nearest kind where the type is wrong, or else the usual one, so that everything else is
+/// Where the type is wrong, of the kind that knows most of its keys, so that everything else is
 /// still looked at.
 const ProviderSettings &blankFor(const YamlValue *provider)
 {
     const YamlValue *type = provider ? provider->find(u"type") : nullptr;
     for (const ProviderSettings &blank : blankProviders()) {
-        if (type && !nearestKey(type->text(), {kindOf(blank).type}).isEmpty()) {
+        if (type && type->text() == kindOf(blank).type) {
             return blank;
         }
     }
-    return blankProviders().first();
+    return *std::ranges::max_element(
+        blankProviders(), {}, [provider](const ProviderSettings &blank) {
+            const ProviderKeys *keys = kindOf(blank).keys;
+            const auto isWritten
+                = [provider](const auto &field) { return provider->find(field.key) != nullptr; };
+            return provider && keys ? std::ranges::count_if(keys->settings, isWritten) : 0;
+        });
 }
 
 bool checkType(const Cursor &cursor, ProviderSettings &)

@@ -379,11 +379,12 @@ Result<Plan> planRestart(const Castle &castle,
 
 bool mayBeCordonedByUs(const PlanDraft &draft, const Machine &machine)
 {
-    const ObservedVm *vm = draft.findVm(machine.id);
-    const bool isHidden = !draft.world.isKubernetesReachable
-        && machine.role == MachineRole::ControlPlane
-        && std::ranges::count(draft.wanted, MachineRole::ControlPlane, &Machine::role) < 3
-        && vm != nullptr && mayHoldData(draft, *vm);
+    const auto isLivingControlPlane = [&draft](const Machine &it) {
+        const ObservedVm *vm = draft.findVm(it.id);
+        return it.role == MachineRole::ControlPlane && vm != nullptr && mayHoldData(draft, *vm);
+    };
+    const bool isHidden = !draft.world.isKubernetesReachable && isLivingControlPlane(machine)
+        && std::ranges::count_if(draft.wanted, isLivingControlPlane) < 3;
     return isHidden || draft.world.machines.value(machine.id).isCordonedByUs;
 }
 

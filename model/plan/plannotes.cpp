@@ -25,16 +25,26 @@ QString named(const ObservedVm &vm)
 
 Result<void> requireOwnName(const PlanDraft &draft)
 {
-    const QString &other = draft.ownership.otherCastleName;
+    return requireNameOfVms(draft.castle, draft.ownership);
+}
+
+Result<void> requireNameOfVms(const Castle &castle, const Ownership &ownership)
+{
+    const QString &other = ownership.otherCastleName;
     if (other.isEmpty()) {
         return {};
     }
+    if (const auto &replica = castle.replica; replica && other.startsWith(replica->origin + u'-')
+        && !other.endsWith(u'-' + replica->provider)) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("the castle lives at this cloud as %1, after the key that its provider had; "
+                     "call providers.%2 “%3” again, or destroy it under that key first")
+                .arg(other, replica->provider, other.sliced(replica->origin.size() + 1)));
+    }
     return failure(ErrorCode::Conflict,
         Text::tr("the VMs of this castle carry the name “%1”, but its file says “%2”; write the "
-                 "old name "
-                 "again, or give "
-                 "the castle an id of its own")
-            .arg(other, draft.castle.name));
+                 "old name again, or give the castle an id of its own")
+            .arg(other, castle.name));
 }
 
 QString disputeAbout(const PlanDraft &draft, const ObservedVm &vm)

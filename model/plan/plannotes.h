@@ -10,6 +10,7 @@ namespace castello {
 
 /// Errors: Conflict when the castle's VMs carry another name than the castle has.
 [[nodiscard]] Result<void> requireOwnName(const PlanDraft &draft);
+[[nodiscard]] Result<void> requireNameOfVms(const Castle &castle, const Ownership &ownership);
 
 /// Why a VM is disputed; empty when it is not.
 [[nodiscard]] QString disputeAbout(const PlanDraft &draft, const ObservedVm &vm);

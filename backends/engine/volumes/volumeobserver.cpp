@@ -32,8 +32,13 @@ QStringList otherVolumeLists(const Site &site)
     return paths;
 }
 
-/// Without the list.
+/// Empty where it cannot be read.
+VolumeList otherVolumeList(const QString &path)
+{
+    return readVolumeList(readIfThere(path).value_or(QByteArray())).value_or(VolumeList());
+}
 
+/// Without the list.
 Async<ObservedVolumes> askForVolumes(KubernetesObjects objects, std::stop_token stop)
 {
     const KubernetesRef system {u"v1"_s, u"Namespace"_s, {}, u"kube-system"_s};
@@ -108,8 +113,7 @@ bool sharesBackupTarget(const Site &site)
 Result<void> requireOwnVolumes(const Site &site, const ObservedVolumes &seen)
 {
     for (const QString &path : otherVolumeLists(site)) {
-        const VolumeList other
-            = readVolumeList(readIfThere(path).value_or(QByteArray())).value_or(VolumeList());
+        const VolumeList other = otherVolumeList(path);
         for (const KeptVolume &kept :
             other.finalAt.isValid() ? QList<KeptVolume>() : seen.awaited()) {
             if (std::ranges::contains(other.volumes, kept.volume, &KeptVolume::volume)) {
@@ -122,6 +126,17 @@ Result<void> requireOwnVolumes(const Site &site, const ObservedVolumes &seen)
                             QDir::toNativeSeparators(path),
                             QDir::toNativeSeparators(volumeListPath(site))));
             }
+        }
+    }
+    return {};
+}
+
+QString livingListElsewhere(const Site &site)
+{
+    for (const QString &path : otherVolumeLists(site)) {
+        const VolumeList other = otherVolumeList(path);
+        if (!other.volumes.isEmpty() && !other.finalAt.isValid()) {
+            return QDir::toNativeSeparators(QDir(site.filesFolder).relativeFilePath(path));
         }
     }
     return {};

@@ -35,4 +35,8 @@ namespace castello {
 /// saveVolumeList.
 [[nodiscard]] Async<bool> refreshVolumeList(ClusterPointer cluster, std::stop_token stop);
 
+/// The list of another cluster of the castle that has volumes and was not destroyed, as a path
+/// below the castle's folder; empty = there is none.
+[[nodiscard]] QString livingListElsewhere(const Site &site);
+
 } // namespace castello

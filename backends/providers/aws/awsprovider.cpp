@@ -229,9 +229,10 @@ private:
     Async<void> changeInstance(Work work, StepOrder order) const
     {
         if (order.kind == StepKind::ConfigureVm && !m_formerTypes.contains(order.vm)) {
-            if (const auto vm = co_await read({{}, order.vm}, work.stop); vm && *vm) {
-                m_formerTypes.insert(order.vm, (*vm)->aws.instanceType);
-            }
+            CASTELLO_CO_TRY(vm, lookAgain<std::optional<ObservedVm>>([&] {
+                return read({{}, order.vm}, work.stop);
+            }));
+            m_formerTypes.insert(order.vm, vm.value_or(ObservedVm()).aws.instanceType);
         }
         const auto done
             = co_await converge(work, [&] { return nextOfInstance(m_at, order, work.stop); });

@@ -229,8 +229,18 @@ Async<void> takeResizeBack(Work work, StepOrder order, QString formerType, Error
     order.wanted->aws.instanceType = formerType;
     for (const StepKind kind : {StepKind::ConfigureVm, StepKind::StartVm}) {
         order.kind = kind;
-        CASTELLO_CO_CHECK(
-            converge(work, [&] { return nextOfInstance(work.at, order, work.stop); }));
+        const auto done
+            = co_await converge(work, [&] { return nextOfInstance(work.at, order, work.stop); });
+        if (!done && done.error().code == ErrorCode::Cancelled) {
+            co_return done;
+        }
+        if (!done) {
+            co_return failure(refusal.code,
+                Text::tr("AWS has no %1 free in this zone, and %2 did not start as a %3 again "
+                         "either: it is off. Deploy later, or with another instance type")
+                    .arg(refused, order.subject, formerType),
+                done.error().toString());
+        }
     }
     co_return failure(refusal.code,
         Text::tr("AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with "

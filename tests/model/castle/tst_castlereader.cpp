@@ -44,7 +44,7 @@ private Q_SLOTS:
     void missesRequiredKeys_data();
     void missesRequiredKeys();
     void findsEverythingAtOnce();
-    void aMisspelledTypeIsTheOnlyFaultOfItsProvider();
+    void aWrongTypeIsTheOnlyFaultOfItsProvider();
     void saysWhere();
     void stopsAtAnotherKindOfDocument_data();
     void stopsAtAnotherKindOfDocument();
@@ -257,10 +257,10 @@ void TestCastleReader::findsEverythingAtOnce()
     QCOMPARE(rules, (QStringList {u"bad-value"_s, u"missing-key"_s, u"unknown-key"_s}));
 }
 
-void TestCastleReader::aMisspelledTypeIsTheOnlyFaultOfItsProvider()
+void TestCastleReader::aWrongTypeIsTheOnlyFaultOfItsProvider()
 {
     const auto findings
-        = readCastle(sampleWith(u"providers.cloud"_s, "{type: AWS, region: eu-central-1}"))
+        = readCastle(sampleWith(u"providers.cloud"_s, "{type: amazon, region: eu-central-1}"))
               .diagnostics;
     QCOMPARE(findings.size(), 1);
     QCOMPARE(findings.first().subject, u"providers.cloud.type"_s);
