@@ -13174,10 +13174,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the cluster could not be asked for its volumes; those that it has are left as they are</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the cluster does not answer, so that no last backup can be made</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13969,10 +13965,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the same replicas; a deploy begins with empty volumes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the same bucket: “castello move” brings the data</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14046,10 +14038,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Leave the groups at home; “--provider %1” deploys a replica there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 and %2 both have machines, each with its own data; destroy the one that you do not need, and move again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14308,10 +14296,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 and move again; or, if that data is not needed, destroy %3</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14448,23 +14432,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Traefik has no address</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Waiting up to ten minutes for an answer at %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>what is left of %1 stays, because these hosts fail at %2: %3. Mend that and move again; or, if they need not answer, destroy %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>These hosts answer at %1: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Traefik answers at %1. This computer does not trust its certificate for these hosts, so they got no request: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14472,15 +14440,15 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they answer there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is switched off without a last backup, and destroyed once the applications answer at %2, which gets none of its volumes. Only their earlier backups stay.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the castle lives at this cloud as %1, after the key that its provider had; call providers.%2 “%3” again, or destroy it under that key first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster could not be asked for its volumes now; the deploy asks it, and restores only those that it lacks, never over one that it has</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same replicas; without a move, the volumes there begin empty</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14488,7 +14456,63 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>there is no Service %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Service %1 lacks the port that the Ingress names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Service %1 has no ready endpoint</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s Service has no external address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting up to ten minutes for these hosts: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 both have machines, each with its own data; destroy the one that you do not need, and move again. For %1 that is %3, for %2 %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 (%4) and move again; or, if that data is not needed, destroy %3 (%5)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>what is left of %1 stays, because these hosts fail at %2: %3. Mend that and move again. If they need not answer, destroy %1 yourself (%4), then move again to finish</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik answers at %1, and these hosts have ready pods: %2. They got no request, as this computer does not trust their certificates.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>AWS has no %1 free in this zone, and %2 did not start as a %3 again either: it is off. Deploy later, or with another instance type</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no cloud of the castle; write one of: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they are healthy and their ingress is reached there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The move is not finished; run the same command again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The applications of %1 may be away. To give up the move, “castello deploy FILE” lets them run again.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -13219,10 +13219,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 elenca dei backup, che senza components.backups non vengono ripristinati</translation>
     </message>
     <message>
-        <source>the cluster could not be asked for its volumes; those that it has are left as they are</source>
-        <translation>non è stato possibile chiedere al cluster i suoi volumi; quelli che ha restano come sono</translation>
-    </message>
-    <message>
         <source>the cluster does not answer, so that no last backup can be made</source>
         <translation>il cluster non risponde, quindi non si può fare un ultimo backup</translation>
     </message>
@@ -14022,10 +14018,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1. Si aggiunge %2, di cui Castello non conosce il prezzo</translation>
     </message>
     <message>
-        <source>the same replicas; a deploy begins with empty volumes</source>
-        <translation>le stesse repliche; un deploy comincia con volumi vuoti</translation>
-    </message>
-    <message>
         <source>the same bucket: “castello move” brings the data</source>
         <translation>lo stesso bucket: “castello move” porta i dati</translation>
     </message>
@@ -14100,10 +14092,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Leave the groups at home; “--provider %1” deploys a replica there.</source>
         <translation>Lascia i gruppi a casa; “--provider %1” fa lì il deploy di una replica.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both have machines, each with its own data; destroy the one that you do not need, and move again</source>
-        <translation>%1 e %2 hanno entrambi delle macchine, ognuno con i propri dati; distruggi quello che non ti serve e ripeti lo spostamento</translation>
     </message>
     <message>
         <source>%1 has no machines, so there is nothing to move; a deploy makes %2</source>
@@ -14369,10 +14357,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Costo: %1</translation>
     </message>
     <message>
-        <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 and move again; or, if that data is not needed, destroy %3</source>
-        <translation>%1 non ha i dati di %2, quindi ciò che resta di %3 non viene toccato. Distruggi %1 e ripeti lo spostamento; oppure, se quei dati non servono, distruggi %3</translation>
-    </message>
-    <message>
         <source>the castle spans %1, and a command works on all of it; leave --provider out</source>
         <translation>il castello è distribuito su %1, e un comando agisce su tutto; ometti --provider</translation>
     </message>
@@ -14465,48 +14449,88 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Zone errate, ripetute o troppe; scrivine fino a %1 con le loro lettere: [a, b, c] in zones, [%2/a] nella chiave hosts di un gruppo</translation>
     </message>
     <message>
-        <source>Traefik has no address</source>
-        <translation>Traefik non ha un indirizzo</translation>
-    </message>
-    <message>
-        <source>Waiting up to ten minutes for an answer at %1: %2</source>
-        <translation>In attesa, per dieci minuti al massimo, di una risposta da %1: %2</translation>
-    </message>
-    <message>
-        <source>what is left of %1 stays, because these hosts fail at %2: %3. Mend that and move again; or, if they need not answer, destroy %1</source>
-        <translation>ciò che resta di %1 rimane, perché su %2 questi host non funzionano: %3. Correggi e ripeti lo spostamento; oppure, se non devono rispondere, distruggi %1</translation>
-    </message>
-    <message>
         <source>These hosts answer at %1: %2</source>
         <translation>Questi host rispondono su %1: %2</translation>
-    </message>
-    <message>
-        <source>Traefik answers at %1. This computer does not trust its certificate for these hosts, so they got no request: %2</source>
-        <translation>Traefik risponde su %1. Questo computer non si fida del suo certificato per questi host, che quindi non hanno ricevuto richieste: %2</translation>
     </message>
     <message>
         <source>AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with another instance type; a machine that was drained takes no pods until then</source>
         <translation>AWS non ha istanze %1 libere in questa zona, quindi %2 è di nuovo in esecuzione come %3. Ripeti il deploy più tardi, o con un altro tipo di istanza; fino ad allora una macchina in drain non accetta pod</translation>
     </message>
     <message>
-        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they answer there.</source>
-        <translation>Dopo il backup, %1 viene spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Quando lì rispondono, il cluster di partenza viene distrutto.</translation>
-    </message>
-    <message>
-        <source>%1 is switched off without a last backup, and destroyed once the applications answer at %2, which gets none of its volumes. Only their earlier backups stay.</source>
-        <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni rispondono su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
-    </message>
-    <message>
         <source>the castle lives at this cloud as %1, after the key that its provider had; call providers.%2 “%3” again, or destroy it under that key first</source>
         <translation>il castello esiste su questo cloud come %1, dal nome che aveva il suo provider; rinomina providers.%2 di nuovo in “%3”, oppure distruggilo prima con quel nome</translation>
+    </message>
+    <message>
+        <source>the cluster could not be asked for its volumes now; the deploy asks it, and restores only those that it lacks, never over one that it has</source>
+        <translation>ora non è stato possibile chiedere al cluster i suoi volumi; il deploy glieli chiede e ripristina solo quelli che mancano, mai sopra uno che c’è</translation>
+    </message>
+    <message>
+        <source>the same replicas; without a move, the volumes there begin empty</source>
+        <translation>le stesse repliche; senza uno spostamento, lì i volumi cominciano vuoti</translation>
     </message>
     <message>
         <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; “castello move” brings the data here</source>
         <translation>i dati del castello sono in un altro cluster, come dice %1, e questo deploy ne crea un secondo. --provider sceglie il luogo; “castello move” porta qui i dati</translation>
     </message>
     <message>
+        <source>there is no Service %1</source>
+        <translation>il Service %1 non esiste</translation>
+    </message>
+    <message>
+        <source>the Service %1 lacks the port that the Ingress names</source>
+        <translation>il Service %1 non ha la porta indicata dall’Ingress</translation>
+    </message>
+    <message>
+        <source>the Service %1 has no ready endpoint</source>
+        <translation>il Service %1 non ha endpoint pronti</translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s Service has no external address</source>
+        <translation>il Service di Traefik non ha un indirizzo esterno</translation>
+    </message>
+    <message>
+        <source>Waiting up to ten minutes for these hosts: %1</source>
+        <translation>In attesa di questi host, per dieci minuti al massimo: %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both have machines, each with its own data; destroy the one that you do not need, and move again. For %1 that is %3, for %2 %4</source>
+        <translation>%1 e %2 hanno entrambi delle macchine, ognuno con i propri dati; distruggi quello che non ti serve e ripeti lo spostamento. Per %1 il comando è %3, per %2 %4</translation>
+    </message>
+    <message>
+        <source>%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 (%4) and move again; or, if that data is not needed, destroy %3 (%5)</source>
+        <translation>%1 non ha i dati di %2, quindi ciò che resta di %3 non viene toccato. Distruggi %1 (%4) e ripeti lo spostamento; oppure, se quei dati non servono, distruggi %3 (%5)</translation>
+    </message>
+    <message>
+        <source>what is left of %1 stays, because these hosts fail at %2: %3. Mend that and move again. If they need not answer, destroy %1 yourself (%4), then move again to finish</source>
+        <translation>ciò che resta di %1 non viene toccato, perché su %2 questi host non funzionano: %3. Correggi e ripeti lo spostamento. Se non devono rispondere, distruggi tu %1 (%4), poi ripeti lo spostamento per concluderlo</translation>
+    </message>
+    <message>
+        <source>Traefik answers at %1, and these hosts have ready pods: %2. They got no request, as this computer does not trust their certificates.</source>
+        <translation>Traefik risponde su %1, e questi host hanno pod pronti: %2. Non hanno ricevuto richieste, perché questo computer non si fida dei loro certificati.</translation>
+    </message>
+    <message>
         <source>AWS has no %1 free in this zone, and %2 did not start as a %3 again either: it is off. Deploy later, or with another instance type</source>
         <translation>AWS non ha istanze %1 libere in questa zona, e %2 non è ripartita nemmeno come %3: è spenta. Ripeti il deploy più tardi, o con un altro tipo di istanza</translation>
+    </message>
+    <message>
+        <source>“%1” is no cloud of the castle; write one of: %2</source>
+        <translation>“%1” non è un cloud del castello; scrivi uno di questi: %2</translation>
+    </message>
+    <message>
+        <source>%1 is backed up and switched off, and its applications are away until %2 has restored the data. The old cluster is destroyed once they are healthy and their ingress is reached there.</source>
+        <translation>Dopo il backup, %1 viene spento, e le sue applicazioni non rispondono finché %2 non ha ripristinato i dati. Quando lì sono sane e il loro ingress è raggiungibile, il cluster di partenza viene distrutto.</translation>
+    </message>
+    <message>
+        <source>%1 is switched off without a last backup, and destroyed once the applications are healthy at %2, which gets none of its volumes. Only their earlier backups stay.</source>
+        <translation>%1 viene spento senza un ultimo backup, e distrutto quando le applicazioni sono sane su %2, che non riceve nessuno dei suoi volumi. Restano solo i loro backup precedenti.</translation>
+    </message>
+    <message>
+        <source>The move is not finished; run the same command again.</source>
+        <translation>Lo spostamento non è concluso; esegui di nuovo lo stesso comando.</translation>
+    </message>
+    <message>
+        <source>The applications of %1 may be away. To give up the move, “castello deploy FILE” lets them run again.</source>
+        <translation>Le applicazioni di %1 potrebbero non rispondere. Per rinunciare allo spostamento, “castello deploy FILE” le fa ripartire.</translation>
     </message>
 </context>
 <context>

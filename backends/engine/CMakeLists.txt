@@ -28,6 +28,7 @@ target_sources(castello_engine PRIVATE
     flux/fluxcontrol.cpp
     flux/fluxkeys.cpp
     flux/fluxstate.cpp
+    flux/ingresshosts.cpp
     flux/inventory.cpp
     flux/longhorn.cpp
     flux/websites.cpp

@@ -28,13 +28,21 @@ bool carriesData(const Site &source, const Site &target)
     return source.castle.components.backups && target.castle.components.backups;
 }
 
+QString destroyCommand(const Site &site)
+{
+    return suggestedAt(site.providerArgument(), u"“castello destroy FILE”"_s);
+}
+
 Result<void> requireOneCluster(const Cluster &source, const Cluster &target)
 {
     if (runsAnywhere(source) && !target.ownership.ours.isEmpty()) {
         return failure(ErrorCode::Conflict,
             Text::tr("%1 and %2 both have machines, each with its own data; destroy the one that "
-                     "you do not need, and move again")
-                .arg(source.castle.name, target.castle.name));
+                     "you do not need, and move again. For %1 that is %3, for %2 %4")
+                .arg(source.castle.name,
+                    target.castle.name,
+                    destroyCommand(*source.site),
+                    destroyCommand(*target.site)));
     }
     return {};
 }
@@ -54,8 +62,12 @@ Result<void> requireArrivedVolumes(const Site &source, const Cluster &target)
             || holder->isFaulted) {
             return failure(ErrorCode::Conflict,
                 Text::tr("%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 "
-                         "and move again; or, if that data is not needed, destroy %3")
-                    .arg(target.castle.name, kept.claim, source.castle.name));
+                         "(%4) and move again; or, if that data is not needed, destroy %3 (%5)")
+                    .arg(target.castle.name,
+                        kept.claim,
+                        source.castle.name,
+                        destroyCommand(*target.site),
+                        destroyCommand(source)));
         }
     }
     return {};
@@ -97,25 +109,71 @@ Async<PlannedWorld> planArriving(const SitePointer &target, std::stop_token stop
 }
 
 Async<void> requireAnswers(
-    SitePointer source, ClusterPointer target, steps::Say say, std::stop_token stop)
+    SitePointer source, SitePointer target, steps::Say say, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(answers, awaitWebsites(target, say, stop));
+    CASTELLO_CO_TRY(there, withErrorsAt(target->providerArgument(), observe(target, {}, stop)));
+    CASTELLO_CO_TRY(answers, awaitWebsites(there, say, stop));
     if (!answers.failing.isEmpty()) {
         co_return failure(ErrorCode::Unreachable,
             Text::tr("what is left of %1 stays, because these hosts fail at %2: %3. Mend that and "
-                     "move again; or, if they need not answer, destroy %1")
-                .arg(source->castle.name, target->castle.name, answers.failing.join(", "_L1)));
+                     "move again. If they need not answer, destroy %1 yourself (%4), then move "
+                     "again to finish")
+                .arg(source->castle.name,
+                    target->castle.name,
+                    answers.failing.join(", "_L1),
+                    destroyCommand(*source)),
+            answers.detail);
     }
     if (!answers.answering.isEmpty()) {
         say(Text::tr("These hosts answer at %1: %2")
                 .arg(answers.ingress, answers.answering.join(", "_L1)));
     }
     if (!answers.untrusted.isEmpty()) {
-        say(Text::tr("Traefik answers at %1. This computer does not trust its certificate for "
-                     "these hosts, so they got no request: %2")
+        say(Text::tr("Traefik answers at %1, and these hosts have ready pods: %2. They got no "
+                     "request, as this computer does not trust their certificates.")
                 .arg(answers.ingress, answers.untrusted.join(", "_L1)));
     }
     co_return {};
+}
+
+Async<MoveStep> stageOfMove(
+    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
+    CASTELLO_CO_TRY(there, withErrorsAt(target->providerArgument(), observe(target, {}, stop)));
+    if (const auto one = requireOneCluster(*leaving.cluster, *there); !one) {
+        co_return std::unexpected(one.error());
+    }
+    // Also with machines that somebody switched off before any backup: that step then says what to
+    // do.
+    if (const Plan departure = departureOf(leaving.plan); !departure.isEmpty()) {
+        co_return MoveStep {MoveStage::Departure, PlannedWorld {departure, leaving.cluster}};
+    }
+    const bool takesList = carriesData(*source, *target) && !isWithoutData;
+    if (takesList && there->ownership.ours.isEmpty()) {
+        const auto handed = loadVolumeList(*source).and_then([&](const VolumeList &list) {
+            return list.cluster.isEmpty() ? Result<void>() : saveVolumeList(*target, list);
+        });
+        if (!handed) {
+            co_return std::unexpected(handed.error());
+        }
+    }
+    CASTELLO_CO_TRY(arriving, planArriving(target, stop));
+    if (!arriving.plan.isEmpty()) {
+        co_return MoveStep {MoveStage::Arrival, arriving};
+    }
+    if (const auto whole
+        = takesList ? requireArrivedVolumes(*source, *arriving.cluster) : Result<void>();
+        !whole) {
+        co_return std::unexpected(whole.error());
+    }
+    if (!leaving.plan.isEmpty()) {
+
+        co_return MoveStep {MoveStage::Clearing, leaving};
+    }
+    // Else a later deploy there would back up under the names of the target's volumes.
+    const auto emptied = takesList ? emptyVolumeList(*source) : Result<void>();
+    co_return emptied.transform([] { return MoveStep(); });
 }
 
 } // namespace
@@ -159,41 +217,13 @@ Async<MoveStep> nextOfMove(SitePointer source,
     steps::Say say,
     std::stop_token stop)
 {
-    CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
-    CASTELLO_CO_TRY(there, withErrorsAt(target->providerArgument(), observe(target, {}, stop)));
-    if (const auto one = requireOneCluster(*leaving.cluster, *there); !one) {
-        co_return std::unexpected(one.error());
+    CASTELLO_CO_TRY(next, stageOfMove(source, target, isWithoutData, stop));
+    if (next.stage != MoveStage::Clearing) {
+        co_return next;
     }
-    // Also with machines that somebody switched off before any backup: that step then says what to
-    // do.
-    if (const Plan departure = departureOf(leaving.plan); !departure.isEmpty()) {
-        co_return MoveStep {MoveStage::Departure, PlannedWorld {departure, leaving.cluster}};
-    }
-    const bool takesList = carriesData(*source, *target) && !isWithoutData;
-    if (takesList && there->ownership.ours.isEmpty()) {
-        const auto handed = loadVolumeList(*source).and_then([&](const VolumeList &list) {
-            return list.cluster.isEmpty() ? Result<void>() : saveVolumeList(*target, list);
-        });
-        if (!handed) {
-            co_return std::unexpected(handed.error());
-        }
-    }
-    CASTELLO_CO_TRY(arriving, planArriving(target, stop));
-    if (!arriving.plan.isEmpty()) {
-        co_return MoveStep {MoveStage::Arrival, arriving};
-    }
-    if (const auto whole
-        = takesList ? requireArrivedVolumes(*source, *arriving.cluster) : Result<void>();
-        !whole) {
-        co_return std::unexpected(whole.error());
-    }
-    if (!leaving.plan.isEmpty()) {
-        CASTELLO_CO_CHECK(requireAnswers(source, arriving.cluster, say, stop));
-        co_return MoveStep {MoveStage::Clearing, leaving};
-    }
-    // Else a later deploy there would back up under the names of the target's volumes.
-    const auto emptied = takesList ? emptyVolumeList(*source) : Result<void>();
-    co_return emptied.transform([] { return MoveStep(); });
+    CASTELLO_CO_CHECK(requireAnswers(source, target, say, stop));
+    // That may take minutes, in which somebody may have switched the old machines on again.
+    co_return co_await stageOfMove(source, target, isWithoutData, stop);
 }
 
 } // namespace castello

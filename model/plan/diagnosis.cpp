@@ -285,6 +285,14 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
     all += signatures();
     const auto known = std::ranges::find_if(
         all, [&](const FailureSignature &signature) { return fits(signature, step, error); });
+    if (step.kind == StepKind::AwaitFlux && known != all.end() && known->steps.isEmpty()) {
+        for (const FailureSignature &signature :
+            workloadSignatures()) { // it is a pod of Flux's that fails, not Talos
+            if (fits(signature, step, error)) {
+                return Diagnosis {translated(signature.cause), translated(signature.remedy)};
+            }
+        }
+    }
     if (known != all.end()) {
         return Diagnosis {translated(known->cause), translated(known->remedy)};
     }

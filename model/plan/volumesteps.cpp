@@ -132,8 +132,9 @@ void addRestores(PlanDraft &draft)
         }
     }
     if (!due.isEmpty() && seen.cluster.isEmpty() && !draft.ownership.ours.isEmpty()) {
-        draft.plan.notes.append(Text::tr("the cluster could not be asked for its volumes; those "
-                                         "that it has are left as they are"));
+        draft.plan.notes.append(
+            Text::tr("the cluster could not be asked for its volumes now; the deploy asks it, and "
+                     "restores only those that it lacks, never over one that it has"));
     }
     for (const KeptVolume &volume : std::as_const(due)) {
         addRestore(draft, volume, ready, *parts);

@@ -65,7 +65,7 @@ void addDataRows(const Castle &origin, QList<PortRow> &rows)
     }
     rows.append({Same,
         u"components.longhorn"_s,
-        Text::tr("the same replicas; a deploy begins with empty volumes")});
+        Text::tr("the same replicas; without a move, the volumes there begin empty")});
     if (backups && backups->isBucket()) {
         rows.append({backups->endpoint.isEmpty() ? Same : Manual,
             u"components.backups"_s,

@@ -42,7 +42,7 @@ class BothSkies(SampleCase):
         for subject in ("cluster.endpoint", "components.metallb", "components.traefik", "secrets.bundle"):
             self.assertEqual(fates[subject], "changed")
         self.assertAlmostEqual(report["dollarsPerHour"], 0.0416 + 0.1664 + 0.0225 + 3 * 0.005 + 172 * 0.08 / 730, 4)
-        self.assertIn("type: aws", self.castello("port", "--to", "home", code=1).err)
+        self.assertIn("write one of: cloud", self.castello("port", "--to", "home", code=1).err)
 
     def test_1_a_provider_that_is_only_part_of_the_castle_is_refused(self):
         spread = self.bench.folder / "spread.castle.yaml"
@@ -83,7 +83,8 @@ class BothSkies(SampleCase):
             "infrastructure/NAME/controllers/traefik/traefik.yaml"])
 
     def test_5_moves_there_and_leaves_nothing(self):
-        self.assertIn("both have machines", self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err)
+        self.assertIn("is “castello destroy FILE --provider lab”, for tazlab-cloud “castello destroy FILE --provider lab/cloud”",
+                      self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err)
         self.castello("destroy", "--yes", *IN_THE_CLOUD)
         self.assertEqual(self.bench.control(request="status")["aws"], [])
         self.castello("plan", *on_lab())
@@ -93,7 +94,7 @@ class BothSkies(SampleCase):
         self.castello("set", "groups.worker.instanceType", "t3a.xlarge")
         moved = self.castello("move", "--to", "cloud", "--yes", *on_lab())
         self.assertIn("lives as tazlab-cloud", moved.out)
-        self.assertRegex(moved.err, r"Traefik answers at \S+\.elb\..*does not trust.*: page.example.org")
+        self.assertRegex(moved.err, r"Traefik answers at \S+\.elb\..*ready pods: page.example.org.*does not trust")
         self.assertNotIn("switched off", self.castello("move", "--to", "cloud", *on_lab()).out)
         self.assertEqual({vm["host"] for vm in self.bench.control(request="status")["vms"]}, {"eu-central-1a"})
 

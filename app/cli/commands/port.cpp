@@ -20,12 +20,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::unexpected<Error> missingCloud(const QString &provider)
+std::unexpected<Error> missingCloud(const Castle &castle, const QString &provider)
 {
+    if (const QStringList clouds = cloudsOf(castle); !clouds.isEmpty()) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("“%1” is no cloud of the castle; write one of: %2")
+                .arg(provider, clouds.join(", "_L1)));
+    }
     return failure(ErrorCode::InvalidInput,
         Text::tr("the castle has no cloud “%1”; add to its providers: %1: {type: aws, region: "
                  "eu-central-1}")
-            .arg(provider));
+            .arg(castle.providers.contains(provider) ? u"cloud"_s : provider));
 }
 
 /// To a cloud from where the groups say; back from the castle's one cloud; or as --provider says.
@@ -69,9 +74,10 @@ void showOutlook(
             : outlook.carriesData
             ? Text::tr(
                   "%1 is backed up and switched off, and its applications are away until %2 has "
-                  "restored the data. The old cluster is destroyed once they answer there.")
+                  "restored the data. The old cluster is destroyed once they are healthy and their "
+                  "ingress is reached there.")
             : Text::tr("%1 is switched off without a last backup, and destroyed once the "
-                       "applications answer at %2, which gets none of its volumes. Only their "
+                       "applications are healthy at %2, which gets none of its volumes. Only their "
                        "earlier backups stay."))
             .arg(source.castle.name, target.castle.name));
     if (!outlook.forgotten.isEmpty()) {
@@ -110,7 +116,7 @@ Async<int> port(Arguments arguments, const Console *console, std::stop_token)
         co_return std::unexpected(opened.error());
     }
     if (!cloudsOf(opened->castle).contains(arguments.target)) {
-        co_return missingCloud(arguments.target);
+        co_return missingCloud(opened->castle, arguments.target);
     }
     const PortReport report = portReport(opened->castle, arguments.target);
     showPortReport(*console, report);
@@ -159,9 +165,23 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         co_return std::unexpected(consent.error());
     }
     const auto say = [console](const QString &line) { console->note(line); };
+    const auto showWayBack = [&] {
+        if (outlook.canGoBack) {
+            console->note(wayBack(*source, *target));
+        }
+    };
     // Where nobody was asked, no stage may run.
     for (auto done = outlook.hasArrived ? std::optional(MoveStage::Clearing) : std::nullopt;;) {
-        CASTELLO_CO_TRY(next, nextOfMove(source, target, arguments.isWithoutData, say, stop));
+        const auto found = co_await nextOfMove(source, target, arguments.isWithoutData, say, stop);
+        if (!found) {
+            if (done == MoveStage::Arrival && found.error().code == ErrorCode::Unreachable) {
+                showWayBack();
+            } else if (done && found.error().code == ErrorCode::Cancelled) {
+                console->note(Text::tr("The move is not finished; run the same command again."));
+            }
+            co_return std::unexpected(found.error());
+        }
+        const MoveStep &next = *found;
         if (next.stage == MoveStage::Done) {
             break;
         }
@@ -181,8 +201,12 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
                     &there,
                     stop)));
         if (!isComplete) {
-            if (next.stage == MoveStage::Arrival && outlook.canGoBack) {
-                console->note(wayBack(*source, *target));
+            if (next.stage == MoveStage::Arrival) {
+                showWayBack();
+            } else if (next.stage == MoveStage::Departure) {
+                there.note(Text::tr("The applications of %1 may be away. To give up the move, "
+                                    "“castello deploy FILE” lets them run again.")
+                        .arg(site.castle.name));
             }
             co_return 1;
         }
@@ -191,9 +215,10 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
     CASTELLO_CO_TRY(there, locate(target, stop));
     console->print(Text::tr("Done: the castle lives as %1.").arg(target->castle.name));
     if (target->castle.components.traefik) {
-        console->print(target->castle.replica
+        const auto address = target->castle.components.traefik->address;
+        console->print(target->castle.replica || address
                 ? Text::tr("Point the applications' names at %1.")
-                      .arg(there->castle.cluster.endpoint.host())
+                      .arg(address ? address->toString() : there->castle.cluster.endpoint.host())
                 : Text::tr("Point the applications' names home again."));
     }
     co_return 0;

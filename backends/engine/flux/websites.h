@@ -11,14 +11,16 @@ struct WebsiteAnswers
 {
     QString ingress; ///< the name or address that was dialled; empty = Traefik has none
     QStringList answering {};
-    /// Traefik was reached, with a certificate that this computer does not trust: nothing was sent.
+    /// Their pods are ready and Traefik was reached, with a certificate that this computer does not
+    /// trust: nothing was sent.
     QStringList untrusted {};
     QStringList failing {}; ///< each with its reason
+    QString detail {}; ///< why the last of those that gave no answer gave none
 };
 
-/// Sends `GET` by HTTPS through the provider's balancer or Traefik's address, wherever the hosts'
-/// names lead, until none is failing or ten minutes are over. Any status below 500 is an answer.
-/// Without Traefik nobody is asked.
+/// Sees that each host leads to ready pods (ingresshosts.h), and sends it `HEAD` by HTTPS through
+/// the provider's balancer or Traefik's address, wherever its name leads; until none is failing or
+/// ten minutes are over. Without Traefik nobody is asked.
 /// Precondition: hasAccess. Errors: those of the Kubernetes API; Cancelled.
 [[nodiscard]] Async<WebsiteAnswers> awaitWebsites(
     ClusterPointer cluster, steps::Say say, std::stop_token stop);

@@ -30,6 +30,7 @@ target_sources(castello_lab_guests PRIVATE
     mishaps.cpp
     objects/conditions.cpp
     objects/disruptionbudget.cpp
+    objects/endpointslices.cpp
     objects/eventrecorder.cpp
     objects/fieldownership.cpp
     objects/objectkinds.cpp

@@ -37,6 +37,7 @@ castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_te
 castello_add_test(volumes/tst_volumeoperations LINK castello_test_castlestage)
 
 castello_add_test(etcd/tst_etcdbackups LINK castello_engine)
+castello_add_test(flux/tst_ingresshosts LINK castello_engine)
 castello_add_test(health/tst_healthrecords LINK castello_engine)
 castello_add_test(tst_stepdurations LINK castello_engine)
 castello_add_test(tst_folders LINK castello_engine)

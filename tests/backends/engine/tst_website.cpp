@@ -77,7 +77,7 @@ private:
     {
         const SocketNetwork network(std::make_shared<DirectAddressMap>());
         return await(network.website({u"127.0.0.1"_s, m_ingress->port()}, host)
-                ->send({"GET", "/", {}, {}, {}}, deadline, stop));
+                ->send({"HEAD", "/", {}, {}, {}}, deadline, stop));
     }
 
     ScriptedReply m_reply;

@@ -14,8 +14,7 @@ HttpResponse serveIngress(const QString &host, GuestPark &park, int vmid)
     const TalosCluster *cluster = machine != nullptr ? machine->cluster(park) : nullptr;
     HttpResponse response;
 
-    response.status
-        = cluster != nullptr ? ingressStatus(cluster->objects, cluster->kubernetes, host) : 503;
+    response.status = cluster != nullptr ? ingressStatus(cluster->objects, host) : 503;
     response.reason = response.status == 200 ? "OK"
         : response.status == 404             ? "Not Found"
                                              : "Service Unavailable";

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/flux/traefik.h"
 
+#include "backends/lab/guests/objects/endpointslices.h"
+
 #include <QJsonArray>
 
 #include <algorithm>
@@ -34,23 +36,19 @@ QString balancerAddress(const ObjectStore &objects, const QJsonValue &annotation
     return ofCilium.isEmpty() ? QString() : annotations[u"lbipam.cilium.io/ips"].toString(ofCilium);
 }
 
-bool hasReadyPod(
-    const ObjectStore &objects, const KubernetesCluster &kubernetes, const ObjectKey &service)
+int statusOfBackend(const ObjectStore &objects, const QString &space, const QJsonValue &backend)
 {
-    const QJsonObject *found = objects.find(service);
-    const QJsonObject selector
-        = found ? found->value(u"spec")[u"selector"].toObject() : QJsonObject();
-    const auto serves = [&](const QJsonObject &deployment) {
-        const QJsonValue labels = deployment[u"spec"][u"template"][u"metadata"][u"labels"];
-        const auto matches = [&](const QString &key) { return labels[key] == selector[key]; };
-        const auto isReady = [name = keyOf(deployment).name, &service](const Pod &pod) {
-            return pod.isReady && pod.space == service.space && pod.app == name;
-        };
-        return std::ranges::all_of(selector.keys(), matches)
-            && std::ranges::any_of(kubernetes.pods(), isReady);
+    const ObjectKey key {u"v1"_s, u"Service"_s, space, backend[u"name"].toString()};
+    const QJsonObject *service = objects.find(key);
+    const auto isMeant = [wanted = backend[u"port"]](const QJsonValue &port) {
+        return wanted[u"name"].isString() ? port[u"name"] == wanted[u"name"]
+                                          : port[u"port"] == wanted[u"number"];
     };
-    return !selector.isEmpty()
-        && std::ranges::any_of(objects.list(u"apps/v1"_s, u"Deployment"_s, service.space), serves);
+    if (service == nullptr
+        || std::ranges::none_of(service->value(u"spec")[u"ports"].toArray(), isMeant)) {
+        return 404;
+    }
+    return hasReadyEndpoint(objects, key) ? 200 : 503;
 }
 
 } // namespace
@@ -94,19 +92,14 @@ TraefikPorts traefikPorts(const ObjectStore &objects)
         address ? std::optional(*address) : std::nullopt};
 }
 
-int ingressStatus(
-    const ObjectStore &objects, const KubernetesCluster &kubernetes, const QString &host)
+int ingressStatus(const ObjectStore &objects, const QString &host)
 {
     for (const QJsonObject &ingress : objects.list(u"networking.k8s.io/v1"_s, u"Ingress"_s)) {
         for (const QJsonValue rule : ingress[u"spec"][u"rules"].toArray()) {
             if (rule[u"host"] == host) {
-                const QString service
-                    = rule[u"http"][u"paths"][0][u"backend"][u"service"][u"name"].toString();
-                return hasReadyPod(objects,
-                           kubernetes,
-                           {u"v1"_s, u"Service"_s, keyOf(ingress).space, service})
-                    ? 200
-                    : 503;
+                return statusOfBackend(objects,
+                    keyOf(ingress).space,
+                    rule[u"http"][u"paths"][0][u"backend"][u"service"]);
             }
         }
     }

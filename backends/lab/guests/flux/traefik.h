@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/lab/guests/kubernetescluster.h"
 #include "backends/lab/guests/objects/objectstore.h"
+#include "model/net/ipaddress.h"
 
 /// Traefik as its chart installs it, by HTTPS alone. Source: traefik-helm-chart 41.3.0,
 /// values.yaml and templates/service.yaml.
@@ -22,9 +22,9 @@ struct TraefikPorts
 };
 [[nodiscard]] TraefikPorts traefikPorts(const ObjectStore &objects);
 
-/// Of a request for this host: 404 without an Ingress, 503 while no pod behind that is ready
-/// (`allowEmptyServices`, on since chart 31), else 200.
-[[nodiscard]] int ingressStatus(
-    const ObjectStore &objects, const KubernetesCluster &kubernetes, const QString &host);
+/// Of a request for this host: 404 without an Ingress, its Service or that port; 503 while no pod
+/// behind that is ready (`allowEmptyServices`, on since chart 31); else 200. Source: Traefik v3,
+/// pkg/provider/kubernetes/ingress/kubernetes.go.
+[[nodiscard]] int ingressStatus(const ObjectStore &objects, const QString &host);
 
 } // namespace castello::lab

@@ -27,6 +27,7 @@ const QList<ObjectKind> &builtInKinds()
             u"CustomResourceDefinition"_s,
             u"customresourcedefinitions"_s,
             false},
+        {u"discovery.k8s.io/v1"_s, u"EndpointSlice"_s, u"endpointslices"_s},
         {net, u"Ingress"_s, u"ingresses"_s},
         {net, u"NetworkPolicy"_s, u"networkpolicies"_s},
         {rbac, u"ClusterRole"_s, u"clusterroles"_s, false},

@@ -3,6 +3,7 @@
 #include "backends/lab/guests/objects/workloadcontrollers.h"
 
 #include "backends/lab/guests/objects/conditions.h"
+#include "backends/lab/guests/objects/endpointslices.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -104,6 +105,7 @@ void WorkloadControllers::tick(ObjectStore &objects,
                     {}},
                 now));
     }
+    keepEndpointSlices(objects, kubernetes, now);
 }
 
 } // namespace castello::lab

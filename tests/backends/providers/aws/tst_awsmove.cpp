@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/errorsat.h"
 #include "backends/engine/move.h"
 #include "backends/engine/volumes/takeback.h"
+#include "model/plan/diagnosis.h"
 #include "tests/backends/engine/volumes/datastage.h"
 #include "tests/backends/providers/aws/awsstage.h"
 #include "tests/support/await.h"
@@ -68,6 +68,11 @@ public:
             const auto taken = takeJournal(*next->planned->cluster->site).value();
             const auto hear = [&words](const RunEvent &event) {
                 words += event.error ? event.error->toString() : QString();
+                if (const auto why = event.error
+                        ? diagnose(makeStep(StepKind::AwaitFlux, {}), *event.error)
+                        : std::nullopt) {
+                    words += why->cause;
+                }
             };
             if (!wait(carryOut(next->planned->cluster, taken, next->planned->plan, hear, {}))
                     .value()
@@ -142,7 +147,9 @@ private Q_SLOTS:
         MovingStage stage;
         QCOMPARE(stage.move({}, kCloud, 1), u"not done"_s);
         stage.universe.guests.mishaps.add(lab::Mishap::CrashingImage, u"ghcr.io/tazlab/page:1"_s);
-        QVERIFY(stage.move({}, kCloud).startsWith(u"not complete"));
+        const QString why = stage.move({}, kCloud);
+        CASTELLO_SAYS(why, u"not complete");
+        CASTELLO_SAYS(why, u"The container exits right after it starts");
         QCOMPARE(stage.universe.world.vms.size(), 2);
         stage.universe.guests.mishaps = {};
         QCOMPARE(stage.move({}, kCloud), QString());
@@ -159,7 +166,8 @@ private Q_SLOTS:
         CASTELLO_SAYS(stage.said, u"answer at 192.168.1.240: page.example.org");
     }
 
-    void homeStaysWhileAnIngressLeadsToNoPod()
+    /// Traefik says 404 then, which alone would be an answer.
+    void homeStaysWhileAnIngressLeadsToNoService()
     {
         MovingStage stage;
         stage.publish();
@@ -167,7 +175,8 @@ private Q_SLOTS:
                                  "backend: {service: {name: typo}}}]}}]}";
         stage.pushIngress('{' + rules);
         const QString why = stage.move({}, kCloud);
-        CASTELLO_SAYS(why, u"fail at tazlab-cloud: shop.example.org (HTTP 503). Mend");
+        CASTELLO_SAYS(why, u"shop.example.org (there is no Service shop/typo)");
+        CASTELLO_SAYS(why, u"destroy tazlab yourself (“castello destroy FILE --provider lab”)");
         QCOMPARE(stage.said.count(u"Waiting"), 1);
         QCOMPARE(stage.universe.world.vms.size(), 2);
         stage.pushIngress("{ingressClassName: nginx, " + rules); // which is not Traefik's to serve
@@ -190,15 +199,18 @@ private Q_SLOTS:
         QCOMPARE(stage.move({}, kCloud), QString());
     }
 
-    void anErrorSuggestsCommandsForThePlaceThatItIsOf()
+    void homeStaysWhenSomebodySwitchesItOnWhileTheMoveWaits()
     {
         MovingStage stage;
-        const auto fail = []() -> Async<void> {
-            co_return failure(ErrorCode::Conflict, u"see “castello health FILE”"_s);
+        stage.publish();
+        QCOMPARE(stage.move({}, kCloud, 1), u"not done"_s);
+        stage.arrived = [&stage](const QString &call) {
+            if (call.startsWith(u"https://")) {
+                stage.universe.world.vms.begin()->second.isRunning = true;
+            }
         };
-        CASTELLO_SAYS(
-            stage.wait(withErrorsAt(stage.at(kCloud)->providerArgument(), fail())).error().message,
-            u"FILE --provider lab/cloud”");
+        CASTELLO_SAYS(stage.move({}, kCloud), u"both have machines");
+        QCOMPARE(stage.universe.world.vms.size(), 2);
     }
 
     void homeStaysWhenTheTargetWasDeployedWithoutItsData()
@@ -208,7 +220,9 @@ private Q_SLOTS:
         QVERIFY(
             QFile::remove(stage.at(kCloud)->filesFolder + u"/at-cloud/bootstrap/volumes.yaml"_s));
         QCOMPARE(failureOf(stage), QString());
-        CASTELLO_SAYS(stage.move({}, kCloud), u"does not have the data of shop/data-1");
+        CASTELLO_SAYS(stage.move({}, kCloud),
+            u"does not have the data of shop/data-1, so what is left of tazlab stays. Destroy "
+            u"tazlab-cloud (“castello destroy FILE --provider lab/cloud”)");
         QCOMPARE(stage.universe.world.vms.size(), 2);
         QCOMPARE(loadVolumeList(*stage.at({}))->volumes.size(), 2);
     }
@@ -284,6 +298,15 @@ private Q_SLOTS:
         const MoveOutlook back
             = stage.wait(checkMove(stage.at(kCloud), stage.at({}), false, {})).value();
         QCOMPARE(back.forgotten.size(), 2);
+    }
+
+    void aDeployAtHomeAfterAMoveSaysWhereTheDataLives()
+    {
+        MovingStage stage;
+        QCOMPARE(stage.move({}, kCloud), QString());
+        stage.at({});
+        CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.notes.join(u'\n'),
+            u"lives in another cluster, as at-cloud/bootstrap/volumes.yaml says");
     }
 
     void aHintNamesTheReplicasOwnList()
