@@ -22,6 +22,11 @@ function(castello_many_cases name)
     endif()
 endfunction()
 
+# Tests that mostly wait for the lab's clock run one after the other, beside those that keep the processors busy.
+function(castello_mostly_waits)
+    set_tests_properties(${ARGN} PROPERTIES RESOURCE_LOCK waiting COST 900)
+endfunction()
+
 find_package(Qt6 REQUIRED COMPONENTS Test QuickTest)
 # Qt's test library defines the folders' names for each test, and a second clone would find none in the compiler cache.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)

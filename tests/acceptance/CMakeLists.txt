@@ -31,6 +31,7 @@ castello_add_acceptance_test(tst_report)
 castello_add_acceptance_test(tst_doctorcommand)
 castello_add_acceptance_test(tst_upgrading)
 castello_add_acceptance_test(tst_risingwithdata)
+castello_mostly_waits(tst_firstcastle tst_manymachines tst_quietness tst_upgrading)
 
 # Thirty kills at seeded moments; ./dev soak does one after every event.
 add_test(NAME tst_killanywhere COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/soak/kill_anywhere.py

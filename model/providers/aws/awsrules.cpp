@@ -81,9 +81,7 @@ void checkRegion(const Castle &replica, Findings &findings)
         findings.error("provider-region",
             {u"providers"_s, key, u"zones"_s},
             Text::tr("Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, "
-                     "c] in zones, "
-                     "[%2/a] in a "
-                     "group's hosts")
+                     "c] in zones, [%2/a] in a group's hosts")
                 .arg(kMostZones)
                 .arg(key));
     }

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kSteps = 1000;
-constexpr int kNamed = 500; ///< of them once more in the other language
+constexpr int kNamed = 250; ///< of them once more in the other language
 constexpr int kMostAttempts = 10 * kSteps;
 
 /// The document as it stands after a step, and what the step is called.

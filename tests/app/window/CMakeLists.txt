@@ -14,6 +14,7 @@ foreach(name tst_cloudwindow tst_firstminute tst_livingwindow tst_runends tst_re
     set_tests_properties(${name} PROPERTIES TIMEOUT 600)
 endforeach()
 target_link_libraries(tst_firstminute PRIVATE Qt6::QuickWidgets)
+castello_mostly_waits(tst_firstminute)
 if(UNIX AND NOT APPLE)
     find_package(Qt6 REQUIRED COMPONENTS DBus)
     castello_add_test(tst_desktopnotifier LINK castello_window Qt6::DBus)

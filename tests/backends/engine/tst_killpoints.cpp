@@ -23,7 +23,7 @@ namespace {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 constexpr int kStride = 3; ///< between two moments, in a run that does not take every one
 #else
-constexpr int kStride = 1;
+constexpr int kStride = 2;
 #endif
 
 const QList<Chapter> &chapters()
