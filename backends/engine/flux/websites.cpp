@@ -11,7 +11,6 @@
 namespace castello {
 
 using namespace Qt::StringLiterals;
-
 using namespace std::chrono_literals;
 
 namespace {
@@ -115,8 +114,9 @@ Async<WebsiteAnswers> awaitWebsites(ClusterPointer cluster, steps::Say say, std:
     const std::function ask = [&] { return askWebsites(cluster, kubernetes->objects(), stop); };
     const auto end = cluster->clock->now() + kWebsitePatience;
     for (QStringList said;;) {
+        const bool isLast = cluster->clock->now() >= end; // one slow round must not be the only one
         CASTELLO_CO_TRY(answers, steps::persist<WebsiteAnswers>(cluster, ask, stop));
-        if (answers.failing.isEmpty() || cluster->clock->now() >= end) {
+        if (answers.failing.isEmpty() || isLast) {
             co_return answers;
         }
         if (std::exchange(said, answers.failing) != answers.failing) {

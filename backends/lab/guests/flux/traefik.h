@@ -5,8 +5,8 @@
 #include "backends/lab/guests/objects/objectstore.h"
 #include "model/net/ipaddress.h"
 
-/// Traefik as its chart installs it, by HTTPS alone. Source: traefik-helm-chart 41.3.0,
-/// values.yaml and templates/service.yaml.
+/// Traefik as its chart installs it, by HTTPS alone. Source: traefik-helm-chart,
+/// templates/service.yaml and the schema of 41.3.0's values.
 namespace castello::lab {
 
 /// The Service of a release that is installed. A load balancer's address comes once there is a

@@ -8,7 +8,7 @@
 namespace castello::lab {
 
 /// One for each Service with a selector, with the pods of the Deployments that it selects. Source:
-/// Kubernetes, "EndpointSlices".
+/// Kubernetes API, discovery.k8s.io/v1.
 void keepEndpointSlices(
     ObjectStore &objects, const KubernetesCluster &kubernetes, Scheduler::Time now);
 

@@ -192,11 +192,13 @@ private Q_SLOTS:
         const auto loseVisits = [](const QString &call) {
             return call.startsWith(u"https://") ? Fate::NeverSent : Fate::Answered;
         };
-        const auto usual = std::exchange(stage.fate, loseVisits);
+        stage.fate = loseVisits;
         CASTELLO_SAYS(stage.move({}, kCloud), u"page.example.org (no answer)");
         QCOMPARE(stage.universe.world.vms.size(), 2);
-        stage.fate = usual;
+        stage.at({}); // as the error says, where they need not answer
+        QCOMPARE(failureOf(stage, Plan::Purpose::Destroy), QString());
         QCOMPARE(stage.move({}, kCloud), QString());
+        QVERIFY(loadVolumeList(*stage.at({}))->volumes.isEmpty());
     }
 
     void homeStaysWhenSomebodySwitchesItOnWhileTheMoveWaits()
