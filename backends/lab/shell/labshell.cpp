@@ -105,6 +105,7 @@ Result<void> LabShell::start()
         },
         [this](const HttpRequest &request, const HttpResponder &respond) {
             m_lastRequest.start();
+            m_universe->cloud.region.habits.speed = m_speed;
             respond(m_universe->cloud.serve(request));
         });
     if (!servers) {

@@ -165,6 +165,9 @@ struct Habits
     std::chrono::seconds provisioning {180}; ///< of a balancer
     std::chrono::seconds firstHealthChecks {30};
     std::chrono::seconds balancerCardsStay {180};
+    /// How much faster than life the clock goes. A signature holds for five minutes of real time: a
+    /// busy computer may take seconds over one request.
+    double speed = 1;
     int vcpuQuota = 5;
     int longestPage = 1000;
     QSet<std::pair<QString, QString>> soldOut; ///< zone and type

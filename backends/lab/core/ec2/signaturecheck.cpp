@@ -74,7 +74,8 @@ Granted<Login> authenticate(const Region &region, const Logins &logins, const Re
         QString::fromLatin1(request.headers["x-amz-date"]), u"yyyyMMdd'T'HHmmsst"_s);
     const std::chrono::milliseconds skew(
         signedAt.toMSecsSinceEpoch() - now.time_since_epoch().count());
-    const bool isUntimely = std::chrono::abs(skew) > std::chrono::minutes(5);
+    const bool isUntimely
+        = std::chrono::abs(skew) > std::chrono::minutes(5) * std::max(1.0, region.habits.speed);
     if (!isUntimely && (!login->expiry || now < *login->expiry)) {
         return *login;
     }

@@ -265,6 +265,12 @@ private Q_SLOTS:
             return fixedKeys({Ec2Bench::kKeyId, Secret(login.secret), Secret(login.sessionToken)})(
                 stop);
         };
+        bench.region.habits.speed = 200; // at which that hour is eighteen seconds
+        const Client slow = bench.connect(current, std::make_shared<LateClock>(bench.scheduler));
+
+        QVERIFY(bench.run(callerIdentity(slow, {})));
+        QCOMPARE(slow.clockSkew(), 0s); // it was not refused
+        bench.region.habits.speed = 1;
         const Client late = bench.connect(current, std::make_shared<LateClock>(bench.scheduler));
         QVERIFY(bench.run(createGateway(late, {}, {})));
         QCOMPARE(late.clockSkew(), 1h);
