@@ -4,9 +4,9 @@
 
 import unittest
 
-from workbench import SOURCE, SampleCase, on_lab
+from workbench import SOURCE, SPEED, SampleCase, on_lab
 
-IN_THE_CLOUD = ("--provider", "lab/cloud", "--speed", "200")
+IN_THE_CLOUD = ("--provider", "lab/cloud", "--speed", SPEED)
 SHED = "{type: proxmox, url: 'https://192.168.1.11:8006', credentials: shed, pool: shed, storage: {disks: local-lvm, images: local}, bridges: {lan: vmbr0}}"
 
 
