@@ -84,6 +84,49 @@ Async<ApplyTime> offerConfig(ClusterPointer cluster,
     co_return when;
 }
 
+Async<QString> applyInMaintenance(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
+{
+    const auto machine = plannedMachine(*cluster, step);
+    if (!machine) {
+        co_return std::unexpected(machine.error());
+    }
+    CASTELLO_CO_TRY(presence, lookForSomebody(cluster, machine->address(), stop));
+    if (presence.kind == TalosPresence::Kind::Running) {
+        co_return Text::tr("has its config already");
+    }
+    if (presence.kind == TalosPresence::Kind::Nobody && wasSentConfig(*cluster, machine->id)) {
+        co_return Text::tr("takes the config that an earlier run sent");
+    }
+    if (presence.kind != TalosPresence::Kind::Maintenance) {
+        co_return std::unexpected(presence.trouble.value_or(Error {ErrorCode::Unreachable,
+            Text::tr("%1 does not wait for its config any more; deploy again").arg(step.subject),
+            {},
+            {}}));
+    }
+    const auto config = cluster->machineConfig(*machine);
+    if (!config) {
+        co_return std::unexpected(config.error());
+    }
+    const MachineApiPointer talos = cluster->talos(machine->address(), TalosMaintenance {});
+    // Again, right before the keys leave us: the machine at this address may have changed.
+    CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop));
+    const Secret bytes(config->content);
+    context->report(Text::tr("the machine to check the config"));
+    CASTELLO_CO_TRY(dryRun, talos->applyConfiguration(bytes, ApplyTime::Soon, stop));
+    CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
+    CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop)); // the note may have waited for minutes
+    context->report(Text::tr("the machine to take the config"));
+    const auto applied = co_await talos->applyConfiguration(bytes, ApplyTime::Now, stop);
+    // A lost answer, and a config that it is taking already, are settled by the next step, which
+    // waits for the cluster's certificate.
+    if (!applied && applied.error().code != ErrorCode::UnknownOutcome
+        && applied.error().code != ErrorCode::Conflict) {
+        co_return std::unexpected(applied.error());
+    }
+    co_return Text::tr("took its config");
+}
+
 } // namespace
 
 bool mayPass(const Error &error)
@@ -162,44 +205,12 @@ Async<QString> awaitMaintenance(
 Async<QString> applyConfig(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    const auto machine = plannedMachine(*cluster, step);
-    if (!machine) {
-        co_return std::unexpected(machine.error());
+    const auto applied = co_await applyInMaintenance(cluster, step, context, stop);
+    // With what an earlier run sent, it may go down for its reboot between any two of those calls.
+    if (!applied && mayPass(applied.error()) && wasSentConfig(*cluster, *step.machine)) {
+        co_return co_await applyInMaintenance(cluster, step, context, stop);
     }
-    CASTELLO_CO_TRY(presence, lookForSomebody(cluster, machine->address(), stop));
-    if (presence.kind == TalosPresence::Kind::Running) {
-        co_return Text::tr("has its config already");
-    }
-    if (presence.kind == TalosPresence::Kind::Nobody && wasSentConfig(*cluster, machine->id)) {
-        co_return Text::tr("takes the config that an earlier run sent");
-    }
-    if (presence.kind != TalosPresence::Kind::Maintenance) {
-        co_return std::unexpected(presence.trouble.value_or(Error {ErrorCode::Unreachable,
-            Text::tr("%1 does not wait for its config any more; deploy again").arg(step.subject),
-            {},
-            {}}));
-    }
-    const auto config = cluster->machineConfig(*machine);
-    if (!config) {
-        co_return std::unexpected(config.error());
-    }
-    const MachineApiPointer talos = cluster->talos(machine->address(), TalosMaintenance {});
-    // Again, right before the keys leave us: the machine at this address may have changed.
-    CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop));
-    const Secret bytes(config->content);
-    context->report(Text::tr("the machine to check the config"));
-    CASTELLO_CO_TRY(dryRun, talos->applyConfiguration(bytes, ApplyTime::Soon, stop));
-    CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
-    CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop)); // the note may have waited for minutes
-    context->report(Text::tr("the machine to take the config"));
-    const auto applied = co_await talos->applyConfiguration(bytes, ApplyTime::Now, stop);
-    // A lost answer, and a config that it is taking already, are settled by the next step, which
-    // waits for the cluster's certificate.
-    if (!applied && applied.error().code != ErrorCode::UnknownOutcome
-        && applied.error().code != ErrorCode::Conflict) {
-        co_return std::unexpected(applied.error());
-    }
-    co_return Text::tr("took its config");
+    co_return applied;
 }
 
 Async<QString> awaitTalos(

@@ -98,6 +98,7 @@ private Q_SLOTS:
     void initTestCase();
     void survives_data();
     void survives();
+    void aMachineRebootsWithTheLastRunsConfigWhileItIsOfferedAgain();
 
 private:
     /// Whether anything came in any chapter.
@@ -199,6 +200,30 @@ void TestKillPoints::survives()
         qPrintable(u"%1 troubles\n%2"_s.arg(troubles.size())
                 .arg(troubles.first(std::min<qsizetype>(3, troubles.size())).join(u'\n'))));
     QVERIFY(lives * stride > 5 || only > 0);
+}
+
+void TestKillPoints::aMachineRebootsWithTheLastRunsConfigWhileItIsOfferedAgain()
+{
+    CastleStage stage(CastleBuilder().controlPlanes(1).workers(0).withoutLonghorn().castle());
+    std::stop_source stop;
+    bool wasSent = false;
+    stage.fate = [&](const QString &call) {
+        if (std::exchange(wasSent, call.endsWith(u"ApplyConfiguration"))) {
+            stop.request_stop();
+        }
+        return Fate::Answered;
+    };
+    QVERIFY(!stage.run(Plan::Purpose::Deploy, stop.get_token())->value().isComplete());
+    const lab::TalosMachine &machine = *stage.universe.guests.machines().begin()->second;
+    bool isGoingDown = false;
+    stage.fate = [&](const QString &call) {
+        isGoingDown |= call.endsWith(u"dry run");
+        const bool isAway = isGoingDown && machine.stage() == lab::TalosMachine::Stage::Maintenance;
+        return isAway && call.startsWith(u"192.168.") ? Fate::NeverSent : Fate::Answered;
+    };
+    const auto again = stage.run(Plan::Purpose::Deploy);
+    QVERIFY(isGoingDown);
+    QVERIFY2(again->value().isComplete(), qPrintable(again->value().words.join(u'\n')));
 }
 
 QTEST_GUILESS_MAIN(TestKillPoints)
