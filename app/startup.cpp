@@ -3,13 +3,12 @@
 #include "app/startup.h"
 
 #include <QCoreApplication>
+#include <QLibraryInfo>
 #include <QLocale>
 #include <QLoggingCategory>
 #include <QTranslator>
 
 #ifdef Q_OS_LINUX
-#include <QLibraryInfo>
-
 #include <malloc.h>
 #endif
 
