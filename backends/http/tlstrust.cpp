@@ -94,6 +94,8 @@ Result<QSslConfiguration> tlsConfiguration(const TlsTrust &trust)
                     .arg(pinned->fingerprint));
         }
         configuration.setPeerVerifyMode(QSslSocket::VerifyNone);
+        // The fingerprint alone decides. Qt would copy the system's CAs for every connection.
+        configuration.setCaCertificates({});
     } else if (const auto *given = std::get_if<GivenAuthorities>(&trust.anchor)) {
         auto authorities = loadCertificates(given->pem);
         if (!authorities) {
