@@ -148,7 +148,7 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
     const TextPosition position = positionOf(mark);
     const auto it = m_anchors.constFind(anchor);
     if (expectsKey()) {
-        if (m_dialect == YamlDialect::Strict || it == m_anchors.cend() || !it->value.isScalar()) {
+        if (m_dialect != YamlDialect::OfOthers || it == m_anchors.cend() || !it->value.isScalar()) {
             refuse(position, Text::tr("An alias cannot be a key; write the key itself"));
         }
         takeKey(it->value.text(), position);
@@ -198,11 +198,11 @@ void Builder::OnScalar(
         place({*std::move(value)}, anchor);
         return;
     }
-    if (value->kind() != YamlValue::Kind::String && m_dialect == YamlDialect::Strict) {
+    if (value->kind() != YamlValue::Kind::String && m_dialect != YamlDialect::OfOthers) {
         refuse(position,
             Text::tr("The key “%1” is not text for YAML; put it in quotes: \"%1\"").arg(content));
     }
-    if (content == u"<<" && tag == "?" && m_dialect == YamlDialect::Strict) {
+    if (content == u"<<" && tag == "?" && m_dialect != YamlDialect::OfOthers) {
         refuse(position, Text::tr("Merging with “<<” is not supported; write the keys out"));
     }
     if (anchor != 0) {
@@ -418,7 +418,7 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
     }
     // The Go programs that such files are written for read with a port of libyaml.
     if (auto read
-        = dialect == YamlDialect::OfOthers ? readWithLibyaml(source, dialect) : std::nullopt) {
+        = dialect != YamlDialect::Strict ? readWithLibyaml(source, dialect) : std::nullopt) {
         return *std::move(read);
     }
     Builder builder(source, dialect);

@@ -17,9 +17,14 @@ struct YamlError
     friend bool operator==(const YamlError &, const YamlError &) = default;
 };
 
-/// Other tools' files may merge with `<<: *defaults`, which YAML 1.2 no longer has, and have
-/// numbers, booleans and aliases as keys, which become text.
-enum class YamlDialect { Strict, OfOthers };
+enum class YamlDialect {
+    Strict,
+    /// The same rules, for text that a program wrote. libyaml reads it, which is much faster.
+    Generated,
+    /// Other tools' files may merge with `<<: *defaults`, which YAML 1.2 no longer has, and have
+    /// numbers, booleans and aliases as keys, which become text.
+    OfOthers,
+};
 
 /// Reads every document of a UTF-8 text (a byte order mark is accepted), strictly: duplicate keys,
 /// keys that are no strings, unknown tags and `<<` are errors; aliases are resolved; plain scalars

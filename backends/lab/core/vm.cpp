@@ -41,8 +41,8 @@ QByteArray Vm::digest() const
 
 QStringList Vm::drives() const
 {
-    return config.keys().filter(
-        QRegularExpression(u"^(ide|sata|scsi|virtio|efidisk|tpmstate)\\d+$"_s));
+    static const QRegularExpression driveKey(u"^(ide|sata|scsi|virtio|efidisk|tpmstate)\\d+$"_s);
+    return config.keys().filter(driveKey);
 }
 
 QString Vm::cloudInitDrive() const

@@ -83,11 +83,12 @@ QString difference(QByteArrayView before, QByteArrayView after)
 {
     const auto anew = [](QByteArrayView text) {
         QList<YamlValue> documents
-            = readYamlDocuments(text.toByteArray()).value_or(QList<YamlValue>());
+            = readYamlDocuments(text, YamlDialect::Generated).value_or(QList<YamlValue>());
         std::ranges::transform(documents, documents.begin(), withSortedKeys);
         return emitYamlDocuments(documents, {.indent = 4});
     };
-    const QByteArray lines = unifiedDiff(diffLines(anew(before), anew(after)));
+    const QByteArray lines
+        = before == after ? QByteArray() : unifiedDiff(diffLines(anew(before), anew(after)));
     return lines.isEmpty() ? u"No changes."_s : QString::fromUtf8("--- a\n+++ b\n" + lines);
 }
 

@@ -201,13 +201,14 @@ PveApi::Match PveApi::match(const QByteArray &method, const QByteArray &path) co
     QList<QByteArray> parts = path.split('/');
     parts.removeAll(QByteArray());
     for (const ApiEndpoint &endpoint : m_endpoints) {
-        const QStringList pattern = endpoint.path.split(u'/', Qt::SkipEmptyParts);
         // A volume's name holds a slash, raw or not: the last parameter takes the rest.
-        const bool takesRest = pattern.endsWith("{volume}"_L1);
+        const bool takesRest = endpoint.path.endsWith("{volume}"_L1);
+        const qsizetype length = endpoint.path.count(u'/');
         if (endpoint.method != method
-            || (parts.size() != pattern.size() && !(takesRest && parts.size() > pattern.size()))) {
+            || (parts.size() != length && !(takesRest && parts.size() > length))) {
             continue;
         }
+        const auto pattern = QStringView(endpoint.path).split(u'/', Qt::SkipEmptyParts);
         Match match {&endpoint, {}};
         bool isSame = true;
         for (qsizetype i = 0; i < pattern.size() && isSame; i++) {
@@ -215,7 +216,7 @@ PveApi::Match PveApi::match(const QByteArray &method, const QByteArray &path) co
             const QByteArray raw = takesRest && isLast ? parts.sliced(i).join('/') : parts[i];
             const QString part = QString::fromUtf8(QByteArray::fromPercentEncoding(raw));
             if (pattern[i].startsWith(u'{')) {
-                match.values[pattern[i].sliced(1).chopped(1)] = part;
+                match.values[pattern[i].sliced(1).chopped(1).toString()] = part;
             } else {
                 isSame = pattern[i] == part;
             }

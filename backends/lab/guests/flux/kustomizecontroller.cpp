@@ -242,6 +242,7 @@ void KustomizeController::tick(ObjectStore &objects, const GitSource *git, Sched
         if (isSuspended) {
             continue;
         }
+        const QList<ObjectKey> appliedBefore = m_runs[key].applied;
         const Condition condition = reconcile(objects, git, listed, m_runs[key], now);
         const QJsonObject *current = objects.find(key); // which it may have applied itself
         if (current == nullptr) {
@@ -266,7 +267,10 @@ void KustomizeController::tick(ObjectStore &objects, const GitSource *git, Sched
         if (condition.status == u"True") {
             status["lastAppliedRevision"_L1] = run.revision;
         }
-        status["inventory"_L1] = QJsonObject {{u"entries"_s, inventoryOf(run.applied)}};
+        if (run.applied.isEmpty() || run.applied != appliedBefore
+            || !status.contains("inventory"_L1)) {
+            status["inventory"_L1] = QJsonObject {{u"entries"_s, inventoryOf(run.applied)}};
+        }
         objects.setStatus(key, withCondition(status, condition, now));
     }
 }

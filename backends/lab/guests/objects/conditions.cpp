@@ -18,9 +18,16 @@ QString timeText(Scheduler::Time time)
 
 QJsonObject withCondition(QJsonObject status, const Condition &condition, Scheduler::Time now)
 {
-    QString since = timeText(now);
+    // Controllers set their conditions at every tick, and most of the time nothing changes.
+    const QJsonArray before = status.value("conditions"_L1).toArray();
+    if (const QJsonObject last = before.at(before.size() - 1).toObject();
+        last["type"_L1] == condition.type && last["status"_L1] == condition.status
+        && last["reason"_L1] == condition.reason && last["message"_L1] == condition.message) {
+        return status;
+    }
+    QString since;
     QJsonArray conditions;
-    for (const auto old : status["conditions"_L1].toArray()) {
+    for (const auto old : before) {
         if (old["type"_L1].toString() != condition.type) {
             conditions.append(old);
         } else if (old["status"_L1].toString() == condition.status) {
@@ -31,7 +38,7 @@ QJsonObject withCondition(QJsonObject status, const Condition &condition, Schedu
         {u"status"_s, condition.status},
         {u"reason"_s, condition.reason},
         {u"message"_s, condition.message},
-        {u"lastTransitionTime"_s, since}});
+        {u"lastTransitionTime"_s, since.isEmpty() ? timeText(now) : since}});
     status["conditions"_L1] = conditions;
     return status;
 }

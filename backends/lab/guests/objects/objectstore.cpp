@@ -80,15 +80,19 @@ ObjectStore::ObjectStore(int life)
 
 QList<ObjectKind> ObjectStore::kinds(const QString &apiVersion) const
 {
-    QList<ObjectKind> found = builtInKinds();
-    for (const QJsonObject &definition : list(u"apiextensions.k8s.io/v1"_s, kDefinitions)) {
-        if (isTrue(definition, u"Established"_s)) {
-            found += kindsOf(definition);
+    if (m_kinds.isEmpty()) {
+        m_kinds = builtInKinds();
+        for (const QJsonObject &definition : list(u"apiextensions.k8s.io/v1"_s, kDefinitions)) {
+            if (isTrue(definition, u"Established"_s)) {
+                m_kinds += kindsOf(definition);
+            }
         }
     }
-    if (!apiVersion.isEmpty()) {
-        found.removeIf([&](const ObjectKind &kind) { return kind.apiVersion != apiVersion; });
-    }
+    QList<ObjectKind> found;
+    std::ranges::copy_if(
+        std::as_const(m_kinds), std::back_inserter(found), [&](const ObjectKind &kind) {
+            return apiVersion.isEmpty() || kind.apiVersion == apiVersion;
+        });
     return found;
 }
 
@@ -209,6 +213,7 @@ bool ObjectStore::remove(const ObjectKey &key)
     if (!isHeld(found->json)) {
         m_lastRemovals[key.kind] = m_resourceVersion;
         m_objects.erase(found);
+        m_kinds.clear();
     } else if (!isEnding(found->json)) {
         patch(key,
             QJsonObject {{u"metadata"_s, QJsonObject {{u"deletionTimestamp"_s, timeText(m_now)}}}});
@@ -258,6 +263,9 @@ QJsonObject ObjectStore::keep(const ObjectKey &key, Stored stored)
     meta["resourceVersion"_L1] = QString::number(++m_resourceVersion);
     stored.json["metadata"_L1] = meta;
     m_objects.insert(key, stored);
+    if (key.kind == kDefinitions) {
+        m_kinds.clear();
+    }
     return stored.json;
 }
 

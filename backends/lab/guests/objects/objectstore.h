@@ -86,6 +86,7 @@ private:
     QJsonObject keep(const ObjectKey &key, Stored stored);
 
     QMap<ObjectKey, Stored> m_objects;
+    mutable QList<ObjectKind> m_kinds; ///< a cache, which is cleared when a CRD changes
     Scheduler::Time m_now {}; ///< as last told
     quint64 m_resourceVersion = 1000;
     int m_life = 0;

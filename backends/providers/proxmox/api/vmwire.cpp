@@ -172,10 +172,13 @@ std::optional<QUuid> smbiosUuid(const QString &smbios)
 // `virtio=BC:24:11:00:01:55,bridge=vmbr0`: the model's key carries the address, `macaddr` may too.
 std::optional<MacAddress> macOf(const QString &card)
 {
+    const auto properties = PropertyString::parse(card);
     for (const auto *key : {u"virtio", u"e1000", u"e1000e", u"rtl8139", u"vmxnet3", u"macaddr"}) {
-        const auto written = PropertyString::parse(card).value(QString::fromUtf16(key));
-        const auto mac = MacAddress::parse(written.value_or(QString()));
-        if (mac) {
+        const auto written = properties.value(QString::fromUtf16(key));
+        if (!written) {
+            continue;
+        }
+        if (const auto mac = MacAddress::parse(*written)) {
             return *mac;
         }
     }
