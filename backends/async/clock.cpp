@@ -12,6 +12,15 @@ namespace castello {
 
 using namespace std::chrono;
 
+Alarm setRealTimeAlarm(milliseconds duration, std::function<void()> ring)
+{
+    const auto timer = std::make_shared<QTimer>();
+    timer->setSingleShot(true);
+    timer->callOnTimeout(timer.get(), std::move(ring));
+    timer->start(duration);
+    return timer;
+}
+
 SystemClock::SystemClock(double factor)
     : m_factor(factor)
     , m_start(system_clock::now())

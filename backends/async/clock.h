@@ -5,9 +5,18 @@
 #include "backends/async/async.h"
 
 #include <chrono>
+#include <functional>
+#include <memory>
 #include <stop_token>
 
 namespace castello {
+
+/// A timer that is cancelled when its last copy is destroyed.
+using Alarm = std::shared_ptr<void>;
+
+/// Calls `ring` once, after `duration` of real time.
+[[nodiscard]] Alarm setRealTimeAlarm(
+    std::chrono::milliseconds duration, std::function<void()> ring);
 
 /// Time as the castle lives it. Passed in wherever time matters, so that the lab can be faster than
 /// life and tests need not wait.
@@ -24,6 +33,13 @@ public:
     [[nodiscard]] virtual Async<void> sleepFor(
         std::chrono::milliseconds duration, std::stop_token stop) const
         = 0;
+    /// The timer of a Deadline. A fast lab does not shorten it, because the computer does not
+    /// answer any faster there. Only a clock that replaces real time entirely overrides this.
+    [[nodiscard]] virtual Alarm setAlarm(
+        std::chrono::milliseconds duration, std::function<void()> ring) const
+    {
+        return setRealTimeAlarm(duration, std::move(ring));
+    }
 };
 
 /// The computer's clock, optionally running `factor` times faster.

@@ -8,14 +8,22 @@ namespace castello {
 
 Deadline::Deadline(std::chrono::milliseconds duration, const std::stop_token &caller)
     : m_duration(duration)
+    , m_call(std::in_place)
+    , m_alarm(setRealTimeAlarm(duration, [this] { expire(); }))
     , m_caller(caller, RequestStop {&m_source})
+{ }
+
+Deadline::Deadline(
+    const Clock &clock, std::chrono::milliseconds duration, const std::stop_token &caller)
+    : m_duration(duration)
+    , m_alarm(clock.setAlarm(duration, [this] { expire(); }))
+    , m_caller(caller, RequestStop {&m_source})
+{ }
+
+void Deadline::expire()
 {
-    m_timer.setSingleShot(true);
-    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] {
-        m_hasExpired = true;
-        m_source.request_stop();
-    });
-    m_timer.start(duration);
+    m_hasExpired = true;
+    m_source.request_stop();
 }
 
 Error Deadline::explain(Error error) const

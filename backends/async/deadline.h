@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "model/base/error.h"
-
-#include <QTimer>
+#include "backends/async/clock.h"
+#include "backends/async/pendingwork.h"
 
 #include <chrono>
 #include <optional>
@@ -12,12 +11,15 @@
 
 namespace castello {
 
-/// Limits a call in real time: stops its token when time is up or when the caller's token stops.
+/// Limits a call: stops its token when time is up or when the caller's token stops.
 /// Lives in the coroutine frame of the call it limits.
 class Deadline
 {
 public:
+    /// For one network call. It runs in real time, and the call counts as PendingWork.
     Deadline(std::chrono::milliseconds duration, const std::stop_token &caller);
+    /// For an operation of the engine, which tests also run in virtual time.
+    Deadline(const Clock &clock, std::chrono::milliseconds duration, const std::stop_token &caller);
     Deadline(const Deadline &) = delete;
     Deadline &operator=(const Deadline &) = delete;
 
@@ -27,6 +29,8 @@ public:
     [[nodiscard]] Error explain(Error error) const;
 
 private:
+    void expire();
+
     struct RequestStop
     {
         std::stop_source *source;
@@ -35,7 +39,8 @@ private:
     std::stop_source m_source;
     bool m_hasExpired = false;
     std::chrono::milliseconds m_duration;
-    QTimer m_timer;
+    std::optional<PendingWork> m_call;
+    Alarm m_alarm;
     std::stop_callback<RequestStop> m_caller;
 };
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/async/pendingwork.h"
 #include "model/base/error.h"
 
 #include <QCoroFuture>
@@ -32,7 +33,7 @@ struct CryptoThreadScope
 template <class Work>
 auto runInPool(Work work)
 {
-    return QtConcurrent::run([work] {
+    return QtConcurrent::run([work, pending = PendingWork()] {
         const CryptoThreadScope scope;
         return work();
     });
@@ -53,7 +54,7 @@ QFuture<std::invoke_result_t<Work>> runInPool(Work work, std::stop_token stop)
     promise->start();
     const auto stopped
         = std::make_shared<std::stop_callback<decltype(giveUp)>>(std::move(stop), giveUp);
-    QThreadPool::globalInstance()->start([work, end, stopped] {
+    QThreadPool::globalInstance()->start([work, end, stopped, pending = PendingWork()] {
         const CryptoThreadScope scope;
         end(work());
     });

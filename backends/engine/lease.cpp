@@ -166,7 +166,8 @@ Async<void> keepLease(ClusterPointer cluster, std::stop_token stop)
 Async<void> endLease(ClusterPointer cluster, std::stop_token stop)
 {
     if (const auto bearer = std::exchange(cluster->lease, {})) {
-        const Deadline deadline(stop.stop_requested() ? milliseconds(kQuickEnd) : kEnd, {});
+        const Deadline deadline(
+            *cluster->clock, stop.stop_requested() ? milliseconds(kQuickEnd) : kEnd, {});
         co_await writeLease(cluster, *bearer, {}, deadline.token());
     }
     co_return {};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/tcpprobe.h"
 
+#include "backends/async/pendingwork.h"
+
 #include <QCoreApplication>
 #include <QCoroTimer>
 #include <QNetworkProxy>
@@ -22,6 +24,7 @@ Async<TcpPresence> probeTcp(SocketAddress address,
     if (!dialled) {
         co_return std::unexpected(dialled.error());
     }
+    const PendingWork pending;
     QTimer over;
     over.setSingleShot(true);
     QTcpSocket socket;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/tlsprobe.h"
 
+#include "backends/async/pendingwork.h"
 #include "model/base/text.h"
 
 #include <QCoroTimer>
@@ -25,6 +26,7 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
     if (!protocol.isEmpty()) {
         configuration->setAllowedNextProtocols({protocol});
     }
+    const PendingWork pending;
     QTimer over;
     over.setSingleShot(true);
     QSslSocket socket;

@@ -7,9 +7,9 @@
 #include "backends/run/durablefile.h"
 #include "model/plan/runevent.h"
 
-#include <QHash>
 #include <QJsonObject>
 #include <QLockFile>
+#include <QMap>
 
 #include <memory>
 
@@ -69,7 +69,7 @@ private:
     Plan::Purpose m_purpose = Plan::Purpose::Deploy; ///< of the last run begun
     QString m_run; ///< id of the last run begun
     QString m_archived; ///< path of the last run moved
-    QHash<std::pair<StepId, QString>, QString> m_facts;
+    QMap<std::pair<StepId, QString>, QString> m_facts; ///< sorted, so resuming is repeatable
 };
 
 } // namespace castello

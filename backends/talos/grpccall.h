@@ -12,6 +12,7 @@
 #include <QGrpcChannelOptions>
 #include <QGrpcHttp2Channel>
 #include <qgrpcstream.h>
+#include <QTimer>
 
 #include <functional>
 #include <stop_token>

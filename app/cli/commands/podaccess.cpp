@@ -9,6 +9,8 @@
 #include "app/cli/terminal.h"
 #include "model/base/text.h"
 
+#include <QTimer>
+
 using namespace Qt::StringLiterals;
 
 namespace castello::cli {

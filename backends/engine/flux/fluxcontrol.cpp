@@ -138,7 +138,7 @@ Async<QStringList> rest(ClusterPointer cluster,
 Async<QList<ObservedKustomization>> orderFlux(
     ClusterPointer cluster, FluxOrder order, QString part, steps::Say say, std::stop_token stop)
 {
-    const Deadline deadline(kLongestReconcile, stop);
+    const Deadline deadline(*cluster->clock, kLongestReconcile, stop);
     const std::stop_token end = deadline.token();
     CASTELLO_CO_TRY(hasAccess, loadAccess(cluster->site, end));
     if (!hasAccess) {

@@ -92,7 +92,9 @@ Async<void> choreLoop(HealthWatch *watch)
                 due.insert(machine.name);
             }
         }
-        CASTELLO_CO_CHECK(lookAtMachines(lookout, due.values(), watch->stop));
+        QStringList names = due.values();
+        names.sort(); // the order of a QSet differs from process to process
+        CASTELLO_CO_CHECK(lookAtMachines(lookout, names, watch->stop));
         if (!due.isEmpty()) {
             watch->news.ring();
         }

@@ -149,7 +149,7 @@ Async<QMap<QString, Error>> askProviders(LookoutPointer lookout, std::stop_token
             continue;
         }
         const bool isRoutine = lookout->worlds.contains(key) && !lookout->silentSince.contains(key);
-        const Deadline deadline(isRoutine ? kPulsePatience : 10min, stop);
+        const Deadline deadline(*lookout->site->clock, isRoutine ? kPulsePatience : 10min, stop);
         const LookOrder look {
             .known = lookout->worlds.value(key).vms, .isQuick = true, .wantsTasks = false};
         const auto world = co_await provider->observe(look, deadline.token());
@@ -254,7 +254,7 @@ Async<QStringList> lookAtProviders(LookoutPointer lookout, std::stop_token stop)
     QMap<QString, InspectedMachine> machines = machinesIn(*lookout->cluster);
     QList<InspectedMachine> others = machines.values();
     others.removeIf([&lookout](const InspectedMachine &it) { return !isOther(*lookout, it); });
-    const Deadline deadline(kAnswerPatience, stop);
+    const Deadline deadline(*lookout->site->clock, kAnswerPatience, stop);
     CASTELLO_CO_TRY(answers, askMachines(lookout, others, deadline.token()));
     if (stop.stop_requested()) {
         co_return std::unexpected(unlessStopped(stop).error());

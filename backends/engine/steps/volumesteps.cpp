@@ -71,7 +71,7 @@ Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, s
         co_return Text::tr("%n volume(s) backed up, and listed in %1", nullptr, made->volumes)
             .arg(ownFile(cluster->castle, kVolumeListFile));
     }
-    const Deadline afterStop(900ms, {});
+    const Deadline afterStop(*cluster->clock, 900ms, {});
     access.stop = stop.stop_requested() ? afterStop.token() : stop;
     bool isUncordoned = true;
     if (cluster->world.isKubernetesReachable) {
