@@ -62,6 +62,8 @@ class Workbench:
         return self.run_raw(self.command(*arguments), timeout=timeout, **environment)
 
     def run_raw(self, command, timeout=240, cwd=None, **environment):
+        """Runs a command to its end. Nobody watches it, so the lab skips the time in which it only waits."""
+        environment = {"CASTELLO_LAB_SKIP_IDLE": "1", **environment}
         process = subprocess.run(command, env={**self.environment, **environment}, cwd=cwd or self.folder,
                                  stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout, check=False)
         return Outcome(process)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_library(castello_lab_client)
 target_sources(castello_lab_client PRIVATE
+    attachedclock.cpp
     labaddressmap.cpp
     labclient.cpp
     labcontrol.cpp

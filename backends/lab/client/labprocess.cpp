@@ -21,8 +21,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int kAttempts = 40;
-constexpr auto kPause = 250ms;
+constexpr int kAttempts = 1200;
+constexpr auto kPause = 25ms;
 
 QString programPath(const LabProgram &program)
 {

@@ -16,6 +16,7 @@ target_sources(castello_lab_shell PRIVATE
 
     drills.cpp
     githost.cpp
+    idleclients.cpp
     lablog.cpp
     labproxy.cpp
     labservers.cpp

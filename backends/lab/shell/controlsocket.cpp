@@ -24,12 +24,17 @@ void readLines(QLocalSocket *socket, LabShell &shell)
     }
     while (socket->canReadLine()) {
         const QJsonDocument line = QJsonDocument::fromJson(socket->readLine());
-        shell.handle(line.object(), [client = QPointer(socket)](const QJsonObject &answer) {
+        const auto reply = [client = QPointer(socket)](const QJsonObject &answer) {
             if (client) {
                 client->write(QJsonDocument(answer).toJson(QJsonDocument::Compact) + '\n');
                 client->flush();
             }
-        });
+        };
+        if (line[u"request"] == "idle"_L1) {
+            shell.reportIdle(socket, line.object(), reply);
+        } else {
+            shell.handle(line.object(), reply);
+        }
     }
 }
 
@@ -61,6 +66,9 @@ void ControlSocket::accept()
 {
     while (QLocalSocket *socket = m_server.nextPendingConnection()) {
         connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);
+        connect(socket, &QObject::destroyed, &m_shell, [shell = &m_shell, socket] {
+            shell->detach(socket);
+        });
         connect(
             socket, &QLocalSocket::readyRead, this, [this, socket] { readLines(socket, m_shell); });
         readLines(socket, m_shell);

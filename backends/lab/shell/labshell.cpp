@@ -165,12 +165,25 @@ void LabShell::setFaults(const QList<FaultRule> &rules)
 
 void LabShell::advance()
 {
-    const double elapsed = double(m_lastAdvance.nsecsElapsed()) / 1e6 * m_speed;
+    const std::chrono::milliseconds elapsed(
+        qint64(double(m_lastAdvance.nsecsElapsed()) / 1e6 * m_speed));
     m_lastAdvance.start();
-    // A lab that cannot keep up falls behind, and still answers.
-    m_behind
-        = m_universe->scheduler.advanceWhile(m_behind + std::chrono::milliseconds(qint64(elapsed)),
-            [this] { return m_lastAdvance.durationElapsed() < 250ms; });
+    m_idleClients.elapse(elapsed);
+    // A lab that cannot keep up falls behind, skips nothing, and still answers.
+    const auto due = elapsed + (m_behind > 0ms ? m_behind : m_idleClients.skip());
+    m_behind = m_universe->scheduler.advanceWhile(
+        due, [this] { return m_lastAdvance.durationElapsed() < 250ms; });
+}
+
+void LabShell::reportIdle(
+    IdleClients::Client client, const QJsonObject &request, const Answer &answer)
+{
+    m_idleClients.report(client,
+        std::chrono::milliseconds(request[u"milliseconds"_s].toInt()),
+        [answer](std::chrono::milliseconds skipped) {
+            answer({{u"skipped"_s, qint64(skipped.count())}});
+        });
+    advance();
 }
 
 void LabShell::serve(const ApiRequest &request, const ApiResponder &respond)

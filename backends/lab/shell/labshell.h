@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/lab/guests/face/guestface.h"
+#include "backends/lab/shell/idleclients.h"
 #include "backends/lab/shell/labproxy.h"
 #include "backends/lab/shell/labservers.h"
 #include "backends/lab/shell/requesttally.h"
@@ -33,6 +34,11 @@ public:
     /// One control request, `{"request": "status", …}`. Answers now or later; `{"error": text}` for
     /// what is wrong or unknown.
     void handle(const QJsonObject &request, Answer answer);
+
+    /// The request `idle` of an AttachedClock. `answer` gets `{"skipped": milliseconds}` each time
+    /// the lab skips time, until the client is detached.
+    void reportIdle(IdleClients::Client client, const QJsonObject &request, const Answer &answer);
+    void detach(IdleClients::Client client) { m_idleClients.detach(client); }
 
     /// What shall go wrong from now on, in every world that is yet to come as well; replaces what
     /// was to go wrong before.
@@ -97,6 +103,7 @@ private:
     QStringList m_castles;
     QList<FaultRule> m_faults;
     RequestTally m_tally;
+    IdleClients m_idleClients;
     QTimer m_timer;
     QElapsedTimer m_lastAdvance;
     std::chrono::milliseconds m_behind {0}; ///< virtual time that is yet to be played

@@ -4,6 +4,7 @@
 
 #include "backends/engine/folders.h"
 #include "backends/http/httpclient.h"
+#include "backends/lab/client/attachedclock.h"
 #include "backends/lab/client/labaddressmap.h"
 #include "backends/lab/client/labkeystore.h"
 #include "backends/lab/client/labpaths.h"
@@ -173,7 +174,11 @@ Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std
     }
     made->extraSubjectNames = {kLoopback};
     made->dnsToken = Secret("(rehearsal)");
-    made->clock = std::make_shared<SystemClock>(status.speed);
+    const auto idleTime = qEnvironmentVariableIntValue("CASTELLO_LAB_SKIP_IDLE") != 0
+        ? AttachedClock::IdleTime::Skip
+        : AttachedClock::IdleTime::Wait;
+    made->clock
+        = std::make_shared<AttachedClock>(labSocketPath(labFolder()), status.speed, idleTime);
     made->time = [clock = made->clock, ahead = labTime(status) - made->clock->now()] {
         return clock->now() + ahead;
     };
