@@ -49,12 +49,16 @@ target_compile_options(castello_grpc_server INTERFACE ${grpc_definitions})
 target_include_directories(castello_grpc_server SYSTEM INTERFACE ${grpc_folders})
 target_link_libraries(castello_grpc_server INTERFACE ${grpc_flags})
 qt_standard_project_setup(REQUIRES 6.8)
-# Half the size of a build: its hundred tests hold the same debug information, each for itself.
-check_linker_flag(CXX "LINKER:--compress-debug-sections=zstd" CASTELLO_CAN_COMPRESS_DEBUG)
-if(CASTELLO_CAN_COMPRESS_DEBUG)
-    add_link_options(LINKER:--compress-debug-sections=zstd)
+# Targets with Q_OBJECT classes ask for moc with the option MOC. For the others it would only add an empty unit.
+set(CMAKE_AUTOMOC OFF)
+set(CMAKE_AUTOUIC OFF)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    # CMake passes these folders to moc, which would spend most of its time in the standard library's headers.
+    list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+/")
+    # GCC collects its garbage from 128 MiB on, which most units here exceed. This is 768 MiB.
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=786432>)
 endif()
-# Ten times as fast as the usual one, and there are more than a hundred tests to link.
+# Ten times as fast as the usual linker.
 check_linker_flag(CXX "-fuse-ld=mold" CASTELLO_HAS_MOLD)
 if(CASTELLO_HAS_MOLD)
     add_link_options(-fuse-ld=mold)
@@ -76,11 +80,22 @@ target_compile_definitions(castello_settings INTERFACE
     CASTELLO_VERSION="${PROJECT_VERSION}")
 target_include_directories(castello_settings INTERFACE ${CMAKE_SOURCE_DIR})
 
-# A static library of ours: castello_add_library(NAME); sources follow by target_sources.
+# An executable of ours: castello_add_executable(NAME [MOC] SOURCES..).
+function(castello_add_executable name)
+    cmake_parse_arguments(ARG "MOC" "" "" ${ARGN})
+    qt_add_executable(${name} ${ARG_UNPARSED_ARGUMENTS})
+    target_link_libraries(${name} PRIVATE castello_settings)
+    target_compile_options(${name} PRIVATE ${CMAKE_CXX_COMPILE_OPTIONS_PIC}) # must match the precompiled headers
+    set_target_properties(${name} PROPERTIES AUTOMOC ${ARG_MOC})
+    castello_use_precompiled(${name})
+endfunction()
+
+# A static library of ours: castello_add_library(NAME [MOC]); sources follow by target_sources.
 function(castello_add_library name)
+    cmake_parse_arguments(ARG "MOC" "" "" ${ARGN})
     add_library(${name} STATIC)
     target_link_libraries(${name} PRIVATE castello_settings)
-    set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
+    set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE ON AUTOMOC ${ARG_MOC})
     castello_use_precompiled(${name})
     if(CASTELLO_UNITY)
         cmake_language(EVAL CODE "cmake_language(DEFER CALL castello_unite_folders ${name})")
@@ -89,6 +104,8 @@ endfunction()
 
 # Each unit instantiates the same templates anew, so a folder is one unit: docs/decisions/0016-a-folder-is-one-unit.md.
 function(castello_unite_folders name)
+    # These folders share one unit with their subfolders, which are too small to pay for the headers that they include.
+    set(trees "app/panels|app/run|backends/lab/guests|backends/opening|model/import|model/providers|qml/canvas")
     set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
     get_target_property(sources ${name} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")
@@ -100,6 +117,7 @@ function(castello_unite_folders name)
         elseif(NOT is_generated)
             cmake_path(GET source PARENT_PATH folder)
             cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
+            string(REGEX REPLACE "^(${trees})/.*" "\\1" folder ${folder})
             string(MAKE_C_IDENTIFIER ${folder} group)
             set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
         endif()
@@ -114,9 +132,6 @@ function(castello_use_precompiled name)
     else()
         target_precompile_headers(${name} REUSE_FROM castello_model)
     endif()
-    # Mostly empty; reading the precompiled headers would cost each a second.
-    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp
-        PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 endfunction()
 
 add_subdirectory(model)

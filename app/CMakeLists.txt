@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Everything but main() is a library, so that tests can link it.
-castello_add_library(castello_app)
+castello_add_library(castello_app MOC)
 target_sources(castello_app PRIVATE
     cli/application.cpp
     cli/arguments.cpp
@@ -56,7 +56,7 @@ qt_add_resources(castello_app samples PREFIX /samples BASE ${CMAKE_SOURCE_DIR}/r
     FILES ${CMAKE_SOURCE_DIR}/resources/samples/tazlab.castle.yaml)
 
 # The window: a library too, so that tests drive it in process.
-castello_add_library(castello_window)
+castello_add_library(castello_window MOC)
 add_subdirectory(panels)
 add_subdirectory(providers)
 add_subdirectory(run)
@@ -70,16 +70,16 @@ if(UNIX AND NOT APPLE)
     target_link_libraries(castello_window PRIVATE Qt6::DBus)
 endif()
 
-qt_add_executable(castello main.cpp)
-target_link_libraries(castello PRIVATE castello_settings castello_app castello_window)
+castello_add_executable(castello main.cpp)
+target_link_libraries(castello PRIVATE castello_app castello_window)
 # The lab is started from beside us.
 add_dependencies(castello castello-lab)
 
 # On Windows a program has a console or has none: castello is the command line, this one is for the Start menu.
 if(WIN32)
     enable_language(RC)
-    qt_add_executable(castello-window WIN32 main.cpp ${CMAKE_SOURCE_DIR}/resources/desktop/castello.rc)
-    target_link_libraries(castello-window PRIVATE castello_settings castello_app castello_window)
+    castello_add_executable(castello-window WIN32 main.cpp ${CMAKE_SOURCE_DIR}/resources/desktop/castello.rc)
+    target_link_libraries(castello-window PRIVATE castello_app castello_window)
 endif()
 
 add_subdirectory(manual)

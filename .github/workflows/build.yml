@@ -24,6 +24,12 @@ jobs:
       image: debian:13
       options: --init --cap-add SYS_PTRACE # tests watch their programs with strace
     env:
+      # This job cannot run the following tests, and lists them as skipped (tests/runner/allowed-skips.toml):
+      # - shared: those that read other projects' files (HACKING.md). These are tst_agetestkit, tst_awsrecordings,
+      #   tst_proxmoxrecordings, tst_pvereplay, tst_pveschema, tst_sopssamples, and single cases of other tests.
+      # - mount: the full-disk case of tst_clearerrors, because the container is not privileged.
+      # - Those that need the programs of ./dev conformance: Flux, Kubernetes, moto, OpenTofu, sops and talosctl.
+      CASTELLO_CI_LACKS: shared mount
       CASTELLO_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git openssh-server
@@ -35,7 +41,8 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: {name: castello-linux, path: build/packages, if-no-files-found: error}
 
-  # These two zip even where a test failed, so that a person can try the program.
+  # These two zip even where a test failed, so that a person can try the program. Besides the tests above, they
+  # cannot run tests/app, acceptance, released, conformance and fuzz, which need Linux.
   macos:
     runs-on: macos-15
     timeout-minutes: 180

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # The table of `castello --help` as man page, shell completions and docs/commands.md. Each file in templates/ has the
 # text around it.
-add_executable(castello-manual completions.cpp main.cpp pages.cpp)
-set_target_properties(castello-manual PROPERTIES AUTOMOC OFF UNITY_BUILD ${CASTELLO_UNITY})
-target_link_libraries(castello-manual PRIVATE castello_settings castello_app)
+castello_add_executable(castello-manual completions.cpp main.cpp pages.cpp)
+set_target_properties(castello-manual PROPERTIES UNITY_BUILD ${CASTELLO_UNITY})
+target_link_libraries(castello-manual PRIVATE castello_app)
 
 set(made)
 foreach(name _castello castello.1 castello.bash castello.fish commands.md)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
-castello_add_library(castello_kubernetes)
+castello_add_library(castello_kubernetes MOC)
 target_sources(castello_kubernetes PRIVATE
     channelsocket.cpp
     kubeconfig.cpp

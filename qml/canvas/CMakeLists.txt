@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 # The drawing: what is drawn (scene/, plain values), its models, and QML that shows them.
-castello_add_library(castello_canvas)
+castello_add_library(castello_canvas MOC)
 set_source_files_properties(Tones.qml PROPERTIES QT_QML_SINGLETON_TYPE TRUE)
 qt_add_qml_module(castello_canvas
     URI Castello.Canvas

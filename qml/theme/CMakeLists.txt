@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 # Colours and measures, for QML (import Castello.Theme) and for widgets.
-castello_add_library(castello_theme)
+castello_add_library(castello_theme MOC)
 qt_add_qml_module(castello_theme
     URI Castello.Theme
     VERSION 1.0

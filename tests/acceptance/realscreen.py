@@ -50,14 +50,15 @@ class Screen:
 
     def wait(self, what, fits):
         """Looks until `fits`, of everything that shows, is true; returns what it gave."""
-        end = time.monotonic() + LONG
-        while time.monotonic() < end:
+        start = time.monotonic()
+        while (waited := time.monotonic() - start) < LONG:
             assert self.window.poll() is None, "the window is gone"
             seen = self.see()
             found = fits(seen)
             if found:
                 return found
-            time.sleep(0.1)  # another process: there is no signal to wait for
+            # Another process gives no signal to wait for. Reading its whole tree is costly, so long waits poll less often.
+            time.sleep(min(0.1 + waited / 2, 5))
         names = sorted({f"{thing['role']} “{thing['name']}”" for thing in seen})
         raise AssertionError(f"not seen: {what}\n" + "\n".join(names))
 

@@ -1,5 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
+castello_add_test_program(tests_backends)
 add_subdirectory(async)
 add_subdirectory(engine)
 add_subdirectory(git)

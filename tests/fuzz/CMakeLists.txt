@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 # castello_add_fuzzer(fuzz_thing LIBRARY castello_http INPUTS 1000000 SOURCES backends/http/parser.cpp SEEDS resources/samples)
-# makes a program of fuzz_thing.cpp. With clang (`cmake --preset clang`) libFuzzer drives it, and SOURCES, which are
+# declares the target fuzz_thing.cpp. With clang (`cmake --preset clang`) libFuzzer drives it, and SOURCES, which are
 # under test, are compiled again, instrumented. Else LIBRARY has them, and everyday.cpp drives it as a test: with so many
 # INPUTS, the same ones everywhere, which take some 20 seconds. SEEDS, relative to the source tree, are inputs to begin
 # with, beside those in corpus/fuzz_thing.
@@ -26,18 +26,19 @@ function(castello_add_fuzzer name)
         string(JOIN "\n" seeds ${ARG_SEEDS})
         file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/bin/${name}.seeds CONTENT "${seeds}\n")
     else()
-        add_executable(${name} ${name}.cpp)
-        target_link_libraries(${name} PRIVATE castello_settings castello_fuzz_everyday ${ARG_LIBRARY})
-        target_compile_options(${name} PRIVATE -fPIC)
-        castello_use_precompiled(${name})
-        add_test(NAME ${name} COMMAND ${name} ${ARG_INPUTS} 1 ${ARG_SEEDS})
-        set_tests_properties(${name} PROPERTIES LABELS fuzz WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+        target_sources(tests_fuzz PRIVATE ${name}.cpp)
+        set_source_files_properties(${name}.cpp PROPERTIES COMPILE_DEFINITIONS LLVMFuzzerTestOneInput=${name}_input)
+        target_link_libraries(tests_fuzz PRIVATE ${ARG_LIBRARY})
+        set_property(TARGET tests_fuzz APPEND PROPERTY CASTELLO_CLASSES "CASTELLO_TEST_CLASS(${name})")
+        castello_add_test_command(${name} FULL DEPENDS tests_fuzz PROPERTIES LABELS fuzz
+            COMMAND $<TARGET_FILE:tests_fuzz> ${name} ${ARG_INPUTS} 1 ${ARG_SEEDS})
     endif()
 endfunction()
 
-castello_add_library(castello_fuzz_everyday)
-target_sources(castello_fuzz_everyday PRIVATE everyday.cpp)
-target_link_libraries(castello_fuzz_everyday PUBLIC Qt6::Core)
+if(NOT CASTELLO_FUZZ)
+    castello_add_test_program(tests_fuzz FULL)
+    target_sources(tests_fuzz PRIVATE everyday.cpp)
+endif()
 
 castello_add_fuzzer(fuzz_httpresponse LIBRARY castello_http INPUTS 1000000
     SOURCES backends/http/httpmessage.cpp backends/http/httpresponseparser.cpp)
@@ -49,7 +50,7 @@ castello_add_fuzzer(fuzz_awsanswer LIBRARY castello_aws_api INPUTS 100000
 castello_add_fuzzer(fuzz_awsprofiles LIBRARY castello_aws_api INPUTS 300000 SOURCES ${aws}/accesskeys.cpp ${aws}/profiles.cpp)
 castello_add_fuzzer(fuzz_configdifference LIBRARY castello_talos INPUTS 3000000
     SOURCES backends/talos/configdifference.cpp)
-castello_add_fuzzer(fuzz_archivedfile LIBRARY castello_talos INPUTS 80000
+castello_add_fuzzer(fuzz_archivedfile LIBRARY castello_talos INPUTS 300000
     SOURCES backends/talos/archivedfile.cpp
     LINK ZLIB::ZLIB)
 castello_add_fuzzer(fuzz_castledocument LIBRARY castello_model INPUTS 3000
@@ -85,7 +86,7 @@ endforeach()
 castello_add_fuzzer(fuzz_fluxdoctor LIBRARY castello_model INPUTS 5000
     SOURCES model/doctor/fluxchecks.cpp model/doctor/fluxdoctor.cpp model/doctor/fluxneeds.cpp model/doctor/fluxorder.cpp
         model/doctor/fluxunits.cpp model/generate/flux/manifestfolder.cpp)
-castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 8000
+castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 20000
     SOURCES model/health/assess.cpp model/health/castleevent.cpp model/health/fluxhealth.cpp model/health/healthitem.cpp
         model/health/healthreport.cpp model/health/loglines.cpp model/health/machinehealth.cpp model/health/observedcastle.cpp
         model/health/storagehealth.cpp model/health/upkeep.cpp model/health/usage.cpp model/health/workloadhealth.cpp model/health/workloads.cpp)

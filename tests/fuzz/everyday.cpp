@@ -19,9 +19,9 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size);
-
 namespace {
+
+using FuzzTarget = int (*)(const std::uint8_t *data, std::size_t size);
 
 constexpr qsizetype kLongest = 1 << 14;
 QByteArray finding; ///< where the last input goes
@@ -44,12 +44,12 @@ void keepInput(int signal)
 
 qint64 slowest = 0; ///< milliseconds
 
-void run(const QByteArray &input)
+void run(FuzzTarget target, const QByteArray &input)
 {
     current = input;
     QElapsedTimer time;
     time.start();
-    LLVMFuzzerTestOneInput(
+    target(
         reinterpret_cast<const std::uint8_t *>(current.constData()), std::size_t(current.size()));
     if (time.elapsed() > slowest) {
         slowest = time.elapsed();
@@ -113,9 +113,7 @@ void change(QByteArray &input, const QList<QByteArray> &seeds, QRandomGenerator 
     input.truncate(kLongest);
 }
 
-} // namespace
-
-int main(int argc, char **argv)
+int fuzz(FuzzTarget target, int argc, char **argv)
 {
     if (argc < 3) {
         std::fprintf(stderr, "usage: %s INPUTS SEED [FILE|FOLDER…]\n", argv[0]);
@@ -135,7 +133,7 @@ int main(int argc, char **argv)
     time.start();
     qint64 inputs = 0;
     for (const QByteArray &seed : std::as_const(seeds)) {
-        run(seed);
+        run(target, seed);
         ++inputs;
     }
     while (inputs < wanted) {
@@ -143,7 +141,7 @@ int main(int argc, char **argv)
         for (int changes = random.bounded(1, 9); changes > 0; --changes) {
             change(input, seeds, random);
         }
-        run(input);
+        run(target, input);
         ++inputs;
     }
     std::printf("%lld inputs in %lld ms, the slowest took %lld ms\n",
@@ -152,3 +150,17 @@ int main(int argc, char **argv)
         static_cast<long long>(slowest));
     return 0;
 }
+
+} // namespace
+
+// CMake renames each LLVMFuzzerTestOneInput to NAME_input, so that one program holds all targets.
+#define CASTELLO_TEST_CLASS(name)                                                                  \
+    extern "C" int name##_input(const std::uint8_t *data, std::size_t size);                       \
+    namespace name {                                                                               \
+    int main(int argc, char **argv)                                                                \
+    {                                                                                              \
+        return fuzz(name##_input, argc, argv);                                                     \
+    }                                                                                              \
+    }
+#include "testclasses.inc"
+#undef CASTELLO_TEST_CLASS

@@ -5,6 +5,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_documentedcommands {
+
 using namespace Qt::StringLiterals;
 
 /// Commands in what people read that are right on one server and take something away on another:
@@ -80,4 +82,7 @@ void TestDocumentedCommands::harmIsFound()
 }
 
 QTEST_GUILESS_MAIN(TestDocumentedCommands)
+
+} // namespace tst_documentedcommands
+
 #include "tst_documentedcommands.moc"

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace tst_layering {
+
 using namespace Qt::StringLiterals;
 
 /// The only allowed arrows between folders, as in ARCHITECTURE.md. An include is judged by the
@@ -301,4 +303,7 @@ void TestLayering::forbiddenArrowsAreFound()
 }
 
 QTEST_GUILESS_MAIN(TestLayering)
+
+} // namespace tst_layering
+
 #include "tst_layering.moc"

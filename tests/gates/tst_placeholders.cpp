@@ -7,6 +7,8 @@
 #include <QTest>
 #include <QXmlStreamReader>
 
+namespace tst_placeholders {
+
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -56,4 +58,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestPlaceholders)
+
+} // namespace tst_placeholders
+
 #include "tst_placeholders.moc"

@@ -5,6 +5,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_providerwords {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -111,4 +113,7 @@ void TestProviderWords::areFound()
 }
 
 QTEST_GUILESS_MAIN(TestProviderWords)
+
+} // namespace tst_providerwords
+
 #include "tst_providerwords.moc"

@@ -5,6 +5,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_wording {
+
 using namespace Qt::StringLiterals;
 
 /// Words that must not stand in our code, each with the reason and the few files that may.
@@ -148,4 +150,7 @@ void TestWording::rulesFindWhatTheyForbid()
 }
 
 QTEST_GUILESS_MAIN(TestWording)
+
+} // namespace tst_wording
+
 #include "tst_wording.moc"

@@ -1,5 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
+castello_add_test_program(tests_model)
 add_subdirectory(base)
 add_subdirectory(castle)
 add_subdirectory(doctor)

@@ -23,6 +23,8 @@
 #include <QTest>
 #include <QUrl>
 
+namespace tst_releasedfiles {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using test::contentOf;
@@ -298,4 +300,7 @@ void TestReleasedFiles::everyCommandIsThere()
 }
 
 QTEST_GUILESS_MAIN(TestReleasedFiles)
+
+} // namespace tst_releasedfiles
+
 #include "tst_releasedfiles.moc"

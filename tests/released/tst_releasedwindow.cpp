@@ -13,6 +13,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_releasedwindow {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -102,4 +104,7 @@ void TestReleasedWindow::unsavedWorkIsFound()
 }
 
 QTEST_MAIN(TestReleasedWindow)
+
+} // namespace tst_releasedwindow
+
 #include "tst_releasedwindow.moc"

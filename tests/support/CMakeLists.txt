@@ -6,7 +6,7 @@ target_compile_definitions(castello_test_places PRIVATE
     CASTELLO_SOURCE_DIR="${CMAKE_SOURCE_DIR}" CASTELLO_BINARY_DIR="${CMAKE_BINARY_DIR}")
 target_link_libraries(castello_test_places PUBLIC Qt6::Core)
 
-castello_add_library(castello_test_http)
+castello_add_library(castello_test_http MOC)
 target_sources(castello_test_http PRIVATE scriptedserver.cpp)
 target_link_libraries(castello_test_http PUBLIC castello_http castello_secrets)
 castello_add_library(castello_test_schema)

@@ -4,7 +4,10 @@
 
 #include "backends/http/hostheader.h"
 #include "backends/lab/core/ec2/ec2api.h"
+#include "tests/support/calltrace.h"
 #include "tests/support/labtransport.h"
+
+#include <QUrlQuery>
 
 namespace castello::test {
 
@@ -39,6 +42,11 @@ public:
         for (const SecretHeader &header : std::as_const(request.secretHeaders)) {
             asked.headers.insert(header.name.toLower(), header.value.reveal().toByteArray());
         }
+        // Only the action: the other parameters can hold secrets.
+        traceCall(m_wire->scheduler,
+            QUrlQuery(QString::fromUtf8(request.body.value_or("")))
+                .queryItemValue(QStringLiteral("Action"))
+                .toUtf8());
         return carry(m_wire, std::move(asked), m_wire->fate(request), std::move(stop));
     }
 

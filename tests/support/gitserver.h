@@ -4,6 +4,7 @@
 
 #include "backends/secrets/pki/sshkey.h"
 #include "tests/support/files.h"
+#include "tests/support/timeouts.h"
 
 #include <QDir>
 #include <QProcess>

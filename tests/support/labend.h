@@ -5,6 +5,7 @@
 #include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
 #include "tests/support/await.h"
+#include "tests/support/timeouts.h"
 
 #include <QFile>
 #include <QTest>

@@ -4,6 +4,7 @@
 
 #include "backends/http/httptransport.h"
 #include "backends/lab/core/pve/pveapi.h"
+#include "tests/support/calltrace.h"
 #include "tests/support/virtualclock.h"
 
 #include <QDateTime>
@@ -111,6 +112,7 @@ private:
     {
         const auto cancelled
             = [] { return failure(ErrorCode::Cancelled, QStringLiteral("cancelled")); };
+        traceCall(wire->scheduler, request.method + ' ' + request.target);
         const Fate fate = wire->fate(request);
         co_await Nap(wire->scheduler, wire->delay(), stop);
         if (stop.stop_requested()) {

@@ -109,7 +109,7 @@ ScriptedServer::ScriptedServer(Script script, CertificateAndKey identity)
     : m_script(std::move(script))
     , m_identity(std::move(identity))
 {
-    QSslConfiguration configuration = QSslConfiguration::defaultConfiguration();
+    QSslConfiguration configuration;
     configuration.setLocalCertificateChain(QSslCertificate::fromData(m_identity.certificate));
     configuration.setPrivateKey(loadPrivateKey(m_identity.key).value());
     configuration.setPeerVerifyMode(QSslSocket::VerifyNone);

@@ -3,9 +3,11 @@
 #pragma once
 
 #include "backends/async/clock.h"
+#include "backends/async/pendingwork.h"
 #include "backends/lab/core/scheduler.h"
 
-#include <QCoreApplication>
+#include <QAbstractEventDispatcher>
+#include <QThreadPool>
 
 #include <coroutine>
 #include <functional>
@@ -65,6 +67,13 @@ public:
         return sleep(&m_scheduler, duration, std::move(stop));
     }
 
+    [[nodiscard]] Alarm setAlarm(
+        std::chrono::milliseconds duration, std::function<void()> ring) const override
+    {
+        const auto event = m_scheduler.after(duration, std::move(ring));
+        return {nullptr, [scheduler = &m_scheduler, event](void *) { scheduler->cancel(event); }};
+    }
+
 private:
     static Async<void> sleep(
         lab::Scheduler *scheduler, std::chrono::milliseconds duration, std::stop_token stop)
@@ -79,6 +88,16 @@ private:
     lab::Scheduler &m_scheduler;
 };
 
+/// Runs everything that takes no virtual time: the thread pool's work, and the events that are due.
+inline void finishImmediateWork()
+{
+    do {
+        if (PendingWork::exists()) {
+            QThreadPool::globalInstance()->waitForDone();
+        }
+    } while (QAbstractEventDispatcher::instance()->processEvents(QEventLoop::AllEvents));
+}
+
 /// Moves virtual time on until the task is done; nothing when everybody waits for ever.
 template <class T>
 [[nodiscard]] std::optional<Result<T>> runInVirtualTime(lab::Scheduler &scheduler, Async<T> task)
@@ -89,7 +108,7 @@ template <class T>
     };
     const QCoro::Task<> keeping = keep(std::move(task), &result);
     for (bool hasMore = true; !result && hasMore;) {
-        QCoreApplication::processEvents(); // what is due at once in the thread's own loop
+        finishImmediateWork();
         hasMore = result || scheduler.runNext();
     }
     return result;

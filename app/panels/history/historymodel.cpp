@@ -15,7 +15,7 @@ using namespace std::chrono;
 
 namespace {
 
-constexpr quintptr kTop = 0; ///< internal id of runs; a step's is its run's row + 1
+constexpr quintptr kRunId = 0; ///< internal id of runs; a step's is its run's row + 1
 
 /// “create-vm/worker-4” as a person reads it.
 QString stepTitle(const StepId &id)
@@ -47,13 +47,13 @@ QModelIndex HistoryModel::index(int row, int column, const QModelIndex &parent) 
     if (!hasIndex(row, column, parent)) {
         return {};
     }
-    return createIndex(row, column, parent.isValid() ? quintptr(parent.row() + 1) : kTop);
+    return createIndex(row, column, parent.isValid() ? quintptr(parent.row() + 1) : kRunId);
 }
 
 QModelIndex HistoryModel::parent(const QModelIndex &child) const
 {
-    return child.internalId() == kTop ? QModelIndex()
-                                      : createIndex(int(child.internalId()) - 1, 0, kTop);
+    return child.internalId() == kRunId ? QModelIndex()
+                                        : createIndex(int(child.internalId()) - 1, 0, kRunId);
 }
 
 int HistoryModel::rowCount(const QModelIndex &parent) const
@@ -61,7 +61,7 @@ int HistoryModel::rowCount(const QModelIndex &parent) const
     if (!parent.isValid()) {
         return int(m_runs.size());
     }
-    const bool isRun = parent.internalId() == kTop && parent.column() == 0;
+    const bool isRun = parent.internalId() == kRunId && parent.column() == 0;
     return isRun ? int(m_runs.at(parent.row()).steps.size()) : 0;
 }
 
@@ -72,7 +72,7 @@ int HistoryModel::columnCount(const QModelIndex &) const
 
 QVariant HistoryModel::data(const QModelIndex &index, int role) const
 {
-    const bool isRun = index.internalId() == kTop;
+    const bool isRun = index.internalId() == kRunId;
     const int run = isRun ? index.row() : int(index.internalId()) - 1;
     switch (role) {
     case Qt::DisplayRole:

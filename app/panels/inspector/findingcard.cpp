@@ -38,8 +38,8 @@ public:
 
     [[nodiscard]] QSize minimumSizeHint() const override
     {
-        constexpr int kSmallest = 64;
-        return {kSmallest, QPushButton::minimumSizeHint().height()};
+        constexpr int kMinimumWidth = 64;
+        return {kMinimumWidth, QPushButton::minimumSizeHint().height()};
     }
 
 protected:

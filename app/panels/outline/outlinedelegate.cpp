@@ -13,13 +13,16 @@ namespace castello {
 
 namespace {
 
-constexpr int kMark = 9; // side of the marks at the right
+constexpr int kOutlineMark = 9; // side of the marks at the right
 constexpr int kGlyph = 15;
 
 /// Takes a mark's place off the right end of what is left of the line.
 QRectF takeMark(QRect &line)
 {
-    const QRectF mark(line.right() - kMark, line.center().y() - kMark / 2.0 + 0.5, kMark, kMark);
+    const QRectF mark(line.right() - kOutlineMark,
+        line.center().y() - kOutlineMark / 2.0 + 0.5,
+        kOutlineMark,
+        kOutlineMark);
     line.setRight(int(mark.left()) - Theme::instance()->gap());
     return mark;
 }
@@ -77,7 +80,7 @@ QSize OutlineDelegate::sizeHint(const QStyleOptionViewItem &option, const QModel
 {
     const QFontMetrics metrics(option.font);
     const int text = metrics.horizontalAdvance(index.data().toString());
-    return {kGlyph + text + 4 * Theme::instance()->gap() + 2 * kMark,
+    return {kGlyph + text + 4 * Theme::instance()->gap() + 2 * kOutlineMark,
         metrics.height() + Theme::instance()->gap()};
 }
 

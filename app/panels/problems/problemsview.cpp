@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kMark = 12;
+constexpr int kProblemMark = 12;
 
 /// Draws a cell flat, with the severity's mark before the summary and the fix as a quiet button.
 class ProblemsDelegate : public QStyledItemDelegate
@@ -37,10 +37,13 @@ public:
         }
         QRect cell = option.rect.adjusted(theme.gap(), 0, -theme.gap(), 0);
         if (index.column() == ProblemsModel::Summary) {
-            const QRectF mark(cell.left(), cell.center().y() - kMark / 2.0 + 0.5, kMark, kMark);
+            const QRectF mark(cell.left(),
+                cell.center().y() - kProblemMark / 2.0 + 0.5,
+                kProblemMark,
+                kProblemMark);
             paintSeverity(
                 *painter, mark, index.data(ProblemsModel::SeverityRole).value<Severity>());
-            cell.setLeft(cell.left() + kMark + theme.gap());
+            cell.setLeft(cell.left() + kProblemMark + theme.gap());
         }
         const QString text = index.data().toString();
         if (index.column() == ProblemsModel::Fix && !text.isEmpty()) {

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kMark = 12;
+constexpr int kStepMark = 12;
 constexpr int kBox = 9;
 constexpr int kBoxGap = 3;
 
@@ -117,9 +117,10 @@ void RunDelegate::paint(
         paintBoxes(*painter, cell, index.data(RunModel::StatesRole).toList());
     } else {
         if (index.column() == RunModel::NameColumn) {
-            const QRectF mark(cell.left(), cell.center().y() - kMark / 2.0 + 0.5, kMark, kMark);
+            const QRectF mark(
+                cell.left(), cell.center().y() - kStepMark / 2.0 + 0.5, kStepMark, kStepMark);
             paintMark(*painter, mark, state);
-            cell.setLeft(cell.left() + kMark + theme.gap());
+            cell.setLeft(cell.left() + kStepMark + theme.gap());
         }
         QFont font = option.font;
         font.setWeight(
@@ -143,7 +144,7 @@ QSize RunDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInde
     const Theme &theme = *Theme::instance();
     int width = option.fontMetrics.horizontalAdvance(index.data().toString()) + 3 * theme.gap();
     if (index.column() == RunModel::NameColumn) {
-        width += kMark + theme.gap();
+        width += kStepMark + theme.gap();
     } else if (index.column() == RunModel::StepsColumn) {
         width = int(index.data(RunModel::StatesRole).toList().size()) * (kBox + kBoxGap)
             + theme.wideGap();

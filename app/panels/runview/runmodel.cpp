@@ -13,7 +13,7 @@ using namespace std::chrono;
 
 namespace {
 
-constexpr quintptr kTop = 0; ///< internal id of machines; a step's is its machine's row + 1
+constexpr quintptr kMachineId = 0; ///< internal id of machines; a step's is its machine's row + 1
 constexpr auto kTick = 500ms;
 constexpr qsizetype kNamedBefore = 2; ///< steps that a waiting one names; the tooltip has them all
 
@@ -89,7 +89,7 @@ void RunModel::tick()
 
 const StepRecord *RunModel::recordAt(const QModelIndex &index) const
 {
-    return index.internalId() == kTop
+    return index.internalId() == kMachineId
         ? nullptr
         : &m_progress.steps().at(groupAt(index.parent()).steps.at(index.row()));
 }
@@ -136,13 +136,14 @@ QModelIndex RunModel::index(int row, int column, const QModelIndex &parent) cons
     if (!hasIndex(row, column, parent)) {
         return {};
     }
-    return createIndex(row, column, parent.isValid() ? quintptr(parent.row() + 1) : kTop);
+    return createIndex(row, column, parent.isValid() ? quintptr(parent.row() + 1) : kMachineId);
 }
 
 QModelIndex RunModel::parent(const QModelIndex &child) const
 {
-    return child.internalId() == kTop ? QModelIndex()
-                                      : createIndex(int(child.internalId()) - 1, 0, kTop);
+    return child.internalId() == kMachineId
+        ? QModelIndex()
+        : createIndex(int(child.internalId()) - 1, 0, kMachineId);
 }
 
 int RunModel::rowCount(const QModelIndex &parent) const
@@ -150,7 +151,7 @@ int RunModel::rowCount(const QModelIndex &parent) const
     if (!parent.isValid()) {
         return int(m_progress.groups().size());
     }
-    const bool isGroup = parent.internalId() == kTop && parent.column() == 0;
+    const bool isGroup = parent.internalId() == kMachineId && parent.column() == 0;
     return isGroup ? int(groupAt(parent).steps.size()) : 0;
 }
 

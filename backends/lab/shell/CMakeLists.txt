@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 # The HTTP server alone, for whoever shows something of the lab over HTTP.
-castello_add_library(castello_lab_http)
+castello_add_library(castello_lab_http MOC)
 target_sources(castello_lab_http PRIVATE
     
     httpconnection.cpp
@@ -9,7 +9,7 @@ target_sources(castello_lab_http PRIVATE
     httpserver.cpp)
 target_link_libraries(castello_lab_http PUBLIC castello_model Qt6::Network)
 
-castello_add_library(castello_lab_shell)
+castello_add_library(castello_lab_shell MOC)
 target_sources(castello_lab_shell PRIVATE
         cloud.cpp
     controlsocket.cpp
@@ -28,5 +28,5 @@ target_link_libraries(castello_lab_shell
     PUBLIC castello_lab_core castello_lab_guests castello_lab_guests_face castello_lab_http
     PRIVATE castello_http castello_lab_client castello_secrets PkgConfig::LibGit2)
 
-qt_add_executable(castello-lab main.cpp)
-target_link_libraries(castello-lab PRIVATE castello_settings castello_http castello_lab_shell castello_lab_client castello_secrets)
+castello_add_executable(castello-lab main.cpp)
+target_link_libraries(castello-lab PRIVATE castello_http castello_lab_shell castello_lab_client castello_secrets)

@@ -160,7 +160,9 @@ std::optional<BusObject> AccessibilityBus::find(
         if (const auto it = std::ranges::find_if(all, fits); it != all.cend()) {
             return *it;
         }
-        QThread::msleep(200); // another process: there is no signal to wait for
+        // Another process gives no signal to wait for. Reading its whole tree keeps three processes
+        // busy, so long waits poll less often.
+        QThread::msleep(qBound(200, timer.elapsed() / 2, 5000));
     }
     return {};
 }

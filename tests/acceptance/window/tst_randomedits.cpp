@@ -7,10 +7,13 @@
 #include "app/window/workbench.h"
 #include "qml/canvas/scene/scenemetrics.h"
 #include "tests/acceptance/window/randomhand.h"
+#include "tests/support/timeouts.h"
 
 #include <QTranslator>
 
 #include <algorithm>
+
+namespace tst_randomedits {
 
 using namespace castello;
 using namespace castello::test;
@@ -19,7 +22,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kSteps = 1000;
-constexpr int kNamed = 250; ///< of them once more in the other language
+constexpr int kNamed = 500; ///< of them once more in the other language
 constexpr int kMostAttempts = 10 * kSteps;
 
 /// The document as it stands after a step, and what the step is called.
@@ -66,7 +69,7 @@ void TestRandomEdits::initTestCase()
 {
     bool isGiven = false;
     const int seed = qEnvironmentVariableIntValue("CASTELLO_SEED", &isGiven);
-    m_seed = isGiven ? quint32(seed) : 20261226;
+    m_seed = isGiven ? quint32(seed) : 20261122;
     qInfo("CASTELLO_SEED=%u", m_seed);
 }
 
@@ -209,4 +212,7 @@ void TestRandomEdits::haveNamesInBothLanguages()
 }
 
 QTEST_MAIN(TestRandomEdits)
+
+} // namespace tst_randomedits
+
 #include "tst_randomedits.moc"

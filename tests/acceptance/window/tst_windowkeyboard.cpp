@@ -3,11 +3,14 @@
 // From an empty castle to a deployed one and back, with the keyboard alone: nothing is clicked,
 // nothing is called but to look.
 #include "tests/acceptance/window/windowdriver.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/unplugging.h"
 
 #include <QProcess>
 #include <QQuickItem>
 #include <QQuickWidget>
+
+namespace tst_windowkeyboard {
 
 using namespace castello;
 using namespace castello::test;
@@ -215,4 +218,7 @@ void TestWindowKeyboard::destroysIt()
 }
 
 QTEST_MAIN(TestWindowKeyboard)
+
+} // namespace tst_windowkeyboard
+
 #include "tst_windowkeyboard.moc"

@@ -3,11 +3,14 @@
 // From an empty castle to a deployed one and back, with the mouse alone: only the castle's name,
 // which destroying asks for, is typed.
 #include "tests/acceptance/window/windowdriver.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/unplugging.h"
 
 #include <QProcess>
 #include <QQuickItem>
 #include <QQuickWidget>
+
+namespace tst_windowmouse {
 
 using namespace castello;
 using namespace castello::test;
@@ -158,4 +161,7 @@ void TestWindowMouse::destroysIt()
 }
 
 QTEST_MAIN(TestWindowMouse)
+
+} // namespace tst_windowmouse
+
 #include "tst_windowmouse.moc"

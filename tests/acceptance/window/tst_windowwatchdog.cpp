@@ -6,6 +6,7 @@
 // not decide.
 #include "tests/acceptance/window/windowdriver.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QApplication>
 #include <QQuickWidget>
@@ -13,6 +14,8 @@
 #include <QTimer>
 
 #include <ctime>
+
+namespace tst_windowwatchdog {
 
 using namespace castello;
 using namespace castello::test;
@@ -202,4 +205,7 @@ int main(int argc, char **argv)
     TestWindowWatchdog test;
     return QTest::qExec(&test, argc, argv);
 }
+
+} // namespace tst_windowwatchdog
+
 #include "tst_windowwatchdog.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_arguments {
+
 using namespace castello;
 using namespace castello::test;
 using namespace castello::cli;
@@ -89,4 +91,7 @@ void TestArguments::everyOptionBelongsToACommand()
 }
 
 QTEST_GUILESS_MAIN(TestArguments)
+
+} // namespace tst_arguments
+
 #include "tst_arguments.moc"

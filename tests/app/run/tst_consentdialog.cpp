@@ -13,6 +13,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_consentdialog {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -187,4 +189,7 @@ void TestConsentDialog::enterPressesTheButtonThatHasTheKeyboard()
 }
 
 QTEST_MAIN(TestConsentDialog)
+
+} // namespace tst_consentdialog
+
 #include "tst_consentdialog.moc"

@@ -10,6 +10,7 @@
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QElapsedTimer>
 #include <QFile>
@@ -21,6 +22,8 @@
 
 #include <algorithm>
 #include <csignal>
+
+namespace tst_runcontroller {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -378,6 +381,8 @@ void TestRunController::showsNothingOfACastleThatIsNotOpenAnyMore()
         QTRY_VERIFY_WITH_TIMEOUT(!ended.isEmpty(), kLong);
         QVERIFY(!m_workspace->run.isReportOfOpenCastle());
     } else {
+        // The cancelled plan would launch a lab that cleanup() cannot reach yet.
+        QVERIFY(test::await(startLab(labFolder(), {}, {})));
         m_workspace->run.makePlan(Plan::Purpose::Deploy);
         openTwin();
     }
@@ -507,4 +512,7 @@ void TestRunController::aResetThatTheLabDoesNotHearCanBeCancelled()
 }
 
 QTEST_MAIN(TestRunController)
+
+} // namespace tst_runcontroller
+
 #include "tst_runcontroller.moc"

@@ -7,6 +7,8 @@
 #include <QTextBlock>
 #include <QTextLayout>
 
+namespace tst_codeview {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -100,4 +102,7 @@ void TestCodeView::showsALine()
 }
 
 QTEST_MAIN(TestCodeView)
+
+} // namespace tst_codeview
+
 #include "tst_codeview.moc"

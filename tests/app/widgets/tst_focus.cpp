@@ -8,6 +8,8 @@
 #include <QSpinBox>
 #include <QTest>
 
+namespace tst_focus {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -53,4 +55,7 @@ void TestFocus::aCommandTakesWhatIsBeingTyped()
 }
 
 QTEST_MAIN(TestFocus)
+
+} // namespace tst_focus
+
 #include "tst_focus.moc"

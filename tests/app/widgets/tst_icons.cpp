@@ -6,6 +6,8 @@
 #include <QPixmapCache>
 #include <QTest>
 
+namespace tst_icons {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -51,4 +53,7 @@ void TestIcons::isPaintedAsItIsHandedOut()
 }
 
 QTEST_MAIN(TestIcons)
+
+} // namespace tst_icons
+
 #include "tst_icons.moc"

@@ -15,6 +15,7 @@
 #include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
 #include "tests/support/spokenname.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractItemView>
 #include <QAccessible>
@@ -27,6 +28,8 @@
 #include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace tst_accessibility {
 
 using namespace castello;
 using castello::test::isNoName;
@@ -155,7 +158,6 @@ void look(QAccessibleInterface *object, Audit &findings)
 using Dialog = std::function<void(MainWindow *)>;
 
 } // namespace
-Q_DECLARE_METATYPE(Dialog)
 
 class TestAccessibility : public QObject
 {
@@ -456,4 +458,7 @@ void TestAccessibility::theOutlineHasWhatTheCanvasHas()
 }
 
 QTEST_MAIN(TestAccessibility)
+
+} // namespace tst_accessibility
+
 #include "tst_accessibility.moc"

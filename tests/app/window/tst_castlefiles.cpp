@@ -4,6 +4,7 @@
 #include "app/window/files/autosave.h"
 #include "app/window/files/savedcastle.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QAbstractButton>
@@ -13,6 +14,8 @@
 #include <QTest>
 
 #include <optional>
+
+namespace tst_castlefiles {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -391,4 +394,7 @@ void TestCastleFiles::anotherFilesWorkIsOfferedOnlyWithThatFile()
 }
 
 QTEST_MAIN(TestCastleFiles)
+
+} // namespace tst_castlefiles
+
 #include "tst_castlefiles.moc"

@@ -8,6 +8,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QComboBox>
@@ -16,6 +17,8 @@
 #include <QSignalSpy>
 #include <QTest>
 #include <QTextBrowser>
+
+namespace tst_cloudwindow {
 
 using namespace castello;
 using namespace castello::test;
@@ -145,4 +148,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestCloudWindow)
+
+} // namespace tst_cloudwindow
+
 #include "tst_cloudwindow.moc"

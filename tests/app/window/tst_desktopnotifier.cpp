@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Notifications on a session bus of the test's own.
 #include "app/window/desktopnotifier.h"
+#include "tests/support/timeouts.h"
 
 #include <QDBusConnection>
 #include <QProcess>
@@ -10,6 +11,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QWidget>
+
+namespace tst_desktopnotifier {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -99,4 +102,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestDesktopNotifier)
+
+} // namespace tst_desktopnotifier
+
 #include "tst_desktopnotifier.moc"

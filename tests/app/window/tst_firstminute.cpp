@@ -10,6 +10,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
 #include "tests/support/says.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QApplication>
@@ -18,6 +19,8 @@
 #include <QQuickItem>
 #include <QQuickWidget>
 #include <QToolButton>
+
+namespace tst_firstminute {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -251,4 +254,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestFirstMinute)
+
+} // namespace tst_firstminute
+
 #include "tst_firstminute.moc"

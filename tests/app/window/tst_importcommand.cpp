@@ -3,6 +3,7 @@
 #include "app/widgets/style/appstyle.h"
 #include "tests/support/sample.h"
 #include "tests/support/sourcetree.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QAbstractButton>
@@ -14,6 +15,8 @@
 #include <QTreeWidget>
 
 #include <optional>
+
+namespace tst_importcommand {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -127,4 +130,7 @@ private:
 };
 
 QTEST_MAIN(TestImportCommand)
+
+} // namespace tst_importcommand
+
 #include "tst_importcommand.moc"

@@ -7,6 +7,7 @@
 #include "app/window/workbench.h"
 #include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -23,6 +24,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTranslator>
+
+namespace tst_keyboard {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -416,4 +419,7 @@ void TestKeyboard::noButtonTakesTheMnemonicOfAMenu()
 }
 
 QTEST_MAIN(TestKeyboard)
+
+} // namespace tst_keyboard
+
 #include "tst_keyboard.moc"

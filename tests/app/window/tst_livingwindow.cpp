@@ -10,6 +10,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QApplication>
@@ -21,6 +22,8 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTcpSocket>
+
+namespace tst_livingwindow {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -287,4 +290,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestLivingWindow)
+
+} // namespace tst_livingwindow
+
 #include "tst_livingwindow.moc"

@@ -10,6 +10,7 @@
 #include "tests/support/contrast.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QAbstractItemModelTester>
@@ -23,6 +24,8 @@
 #include <QToolButton>
 
 #include <optional>
+
+namespace tst_mainwindow {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -335,4 +338,7 @@ void TestMainWindow::deployIsOffWhileTheCastleIsWrong()
 }
 
 QTEST_MAIN(TestMainWindow)
+
+} // namespace tst_mainwindow
+
 #include "tst_mainwindow.moc"

@@ -10,6 +10,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QAccessible>
@@ -20,6 +21,8 @@
 #include <QTest>
 
 #include <optional>
+
+namespace tst_notices {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -303,4 +306,7 @@ void TestNotices::tellsWhenACastlesTimeIsOver()
 }
 
 QTEST_MAIN(TestNotices)
+
+} // namespace tst_notices
+
 #include "tst_notices.moc"

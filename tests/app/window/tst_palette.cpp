@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_palette {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -90,4 +92,7 @@ void TestPalette::aWarningIsNoError()
 }
 
 QTEST_GUILESS_MAIN(TestPalette)
+
+} // namespace tst_palette
+
 #include "tst_palette.moc"

@@ -10,6 +10,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QAccessible>
 #include <QClipboard>
@@ -20,6 +21,8 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace tst_revealedsecrets {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -231,4 +234,7 @@ void TestRevealedSecrets::theKubeconfigIsForItsOwnerOnly()
 }
 
 QTEST_MAIN(TestRevealedSecrets)
+
+} // namespace tst_revealedsecrets
+
 #include "tst_revealedsecrets.moc"

@@ -10,6 +10,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QLabel>
 #include <QMessageBox>
@@ -20,6 +21,8 @@
 
 #include <algorithm>
 #include <csignal>
+
+namespace tst_runends {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -277,4 +280,7 @@ void TestRunEnds::closingCanWaitForTheEnd()
 }
 
 QTEST_MAIN(TestRunEnds)
+
+} // namespace tst_runends
+
 #include "tst_runends.moc"

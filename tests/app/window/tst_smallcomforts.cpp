@@ -15,6 +15,7 @@
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QApplication>
@@ -27,6 +28,8 @@
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QStyleOptionComboBox>
+
+namespace tst_smallcomforts {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -281,4 +284,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestSmallComforts)
+
+} // namespace tst_smallcomforts
+
 #include "tst_smallcomforts.moc"

@@ -6,6 +6,7 @@
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QDirIterator>
 #include <QLabel>
@@ -16,6 +17,8 @@
 #include <QTest>
 
 #include <barrier>
+
+namespace tst_snapshotcommand {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -150,4 +153,7 @@ void TestSnapshotCommand::saysWhyNot()
 }
 
 QTEST_MAIN(TestSnapshotCommand)
+
+} // namespace tst_snapshotcommand
+
 #include "tst_snapshotcommand.moc"

@@ -7,6 +7,7 @@
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
 #include <QDockWidget>
@@ -14,6 +15,8 @@
 #include <QTest>
 
 #include <optional>
+
+namespace tst_workbench {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -275,4 +278,7 @@ void TestWorkbench::bottomPanelsAreFoldedUntilTheyAreWanted()
 }
 
 QTEST_MAIN(TestWorkbench)
+
+} // namespace tst_workbench
+
 #include "tst_workbench.moc"

@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/async/clock.h"
 #include "tests/support/await.h"
+#include "tests/support/timeouts.h"
 
 #include <QElapsedTimer>
 #include <QTest>
 #include <QTimer>
+
+namespace tst_clock {
 
 using namespace castello;
 using namespace std::chrono_literals;
@@ -87,4 +90,7 @@ void TestClock::backsOff()
 }
 
 QTEST_GUILESS_MAIN(TestClock)
+
+} // namespace tst_clock
+
 #include "tst_clock.moc"

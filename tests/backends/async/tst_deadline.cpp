@@ -1,8 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/async/deadline.h"
+#include "tests/support/timeouts.h"
 
 #include <QTest>
+
+namespace tst_deadline {
 
 using namespace castello;
 using namespace std::chrono_literals;
@@ -73,4 +76,7 @@ void TestDeadline::explainsOnlyWhatItCaused()
 }
 
 QTEST_GUILESS_MAIN(TestDeadline)
+
+} // namespace tst_deadline
+
 #include "tst_deadline.moc"

@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/async/gate.h"
 #include "tests/support/await.h"
+#include "tests/support/timeouts.h"
 
 #include <QCoreApplication>
 #include <QTest>
 
 #include <vector>
+
+namespace tst_gate {
 
 using namespace castello;
 
@@ -100,4 +103,7 @@ void TestGate::whoWasLetInTooLateGivesThePlaceOn()
 }
 
 QTEST_GUILESS_MAIN(TestGate)
+
+} // namespace tst_gate
+
 #include "tst_gate.moc"

@@ -6,6 +6,8 @@
 #include <QCoroTimer>
 #include <QTest>
 
+namespace tst_lanes {
+
 using namespace castello;
 using namespace std::chrono_literals;
 
@@ -103,4 +105,7 @@ void TestLanes::hasNothingToDo()
 }
 
 QTEST_GUILESS_MAIN(TestLanes)
+
+} // namespace tst_lanes
+
 #include "tst_lanes.moc"

@@ -1,5 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
+castello_add_test_program(tests_engine)
 # The whole of a castle's life in virtual time.
 castello_add_library(castello_test_stage)
 target_sources(castello_test_stage PRIVATE guestmachine.cpp guestnetwork.cpp guestwire.cpp stage.cpp)
@@ -14,26 +15,29 @@ castello_add_test(etcd/tst_etcdrescue LINK castello_test_castlestage)
 castello_add_test(tst_everycontract LINK castello_test_castlestage)
 castello_add_test(flux/tst_fluxlife LINK castello_test_castlestage)
 castello_add_test(flux/tst_fluxremoval LINK castello_test_castlestage)
-castello_add_test(flux/tst_fluxupkeep LINK castello_test_castlestage)
-castello_add_test(health/tst_healthwatch LINK castello_test_castlestage)
+castello_add_test(flux/tst_fluxupkeep LINK castello_test_castlestage PROPERTIES COST 20)
+castello_add_test(health/tst_healthwatch LINK castello_test_castlestage PROPERTIES COST 20)
 castello_add_test(health/tst_logreader LINK castello_test_castlestage)
 castello_add_test(health/tst_operations LINK castello_test_castlestage)
 castello_add_test(tst_incidents LINK castello_test_castlestage)
-castello_add_test(tst_killpoints LINK castello_test_castlestage)
+castello_add_test(tst_killpoints LINK castello_test_castlestage
+    SHARDS 8 SWEEP survives PROPERTIES COST 30 TIMEOUT 7200) # every moment, in ./dev soak
 castello_add_test(tst_lastchecks LINK castello_test_castlestage)
 castello_add_test(tst_lease LINK castello_test_castlestage)
 castello_add_test(tst_lostcontrolplanes LINK castello_test_castlestage)
 castello_add_test(tst_machinepower LINK castello_test_castlestage)
-castello_add_test(tst_quietworld LINK castello_test_castlestage)
+castello_add_test(tst_quietworld LINK castello_test_castlestage PROPERTIES COST 20)
 castello_add_test(tst_sameprocessor LINK castello_test_castlestage)
 castello_add_test(tst_severalnetworks LINK castello_test_castlestage)
 castello_add_test(tst_layerbelow LINK castello_test_castlestage)
 castello_add_test(tst_offline LINK castello_test_castlestage)
 castello_add_test(tst_talosways LINK castello_test_castlestage)
 castello_add_test(files/tst_tofurenewal LINK castello_test_castlestage)
-castello_add_test(tst_upgrades LINK castello_test_castlestage)
+castello_add_test(tst_upgrades LINK castello_test_castlestage
+    SHARDS 4 SWEEP goesOnAfterABlowAtEveryChange PROPERTIES COST 20 TIMEOUT 7200)
 castello_add_test(tst_upkeep LINK castello_test_castlestage)
-castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_test_schema)
+castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_test_schema
+    SHARDS 4 SWEEP goesOnAfterABlowAtEveryChange PROPERTIES COST 20 TIMEOUT 7200)
 castello_add_test(volumes/tst_volumeoperations LINK castello_test_castlestage)
 
 castello_add_test(etcd/tst_etcdbackups LINK castello_engine)
@@ -43,5 +47,4 @@ castello_add_test(tst_stepdurations LINK castello_engine)
 castello_add_test(tst_folders LINK castello_engine)
 castello_add_test(files/tst_generatedfolder LINK castello_engine)
 castello_add_test(tst_machineidentity LINK castello_engine)
-set_tests_properties(tst_killpoints PROPERTIES COST 700 TIMEOUT 7200) # every moment, in ./dev soak
 castello_add_test(tst_website LINK castello_engine castello_test_http)

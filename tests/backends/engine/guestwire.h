@@ -5,6 +5,7 @@
 #include "backends/http/addressmap.h"
 #include "backends/lab/guests/guestpark.h"
 #include "backends/talos/grpcstatus.h"
+#include "tests/support/calltrace.h"
 #include "tests/support/labtransport.h"
 
 namespace castello::test {
@@ -40,6 +41,7 @@ Async<T> carry(GuestWirePointer wire,
 {
     const auto cancelled
         = [] { return failure(ErrorCode::Cancelled, QStringLiteral("cancelled")); };
+    traceCall(wire->scheduler, call.toUtf8());
     const Fate fate = wire->fate(call);
     co_await Nap(wire->scheduler, GuestWire::kOneWay, stop);
     if (stop.stop_requested()) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/backends/engine/stage.h"
+#include "tests/support/files.h"
 
 namespace castello::test {
 
@@ -33,10 +34,13 @@ struct Chapter
 class Moment
 {
 public:
-    Moment(Stage &stage, Blow blow, int nth)
+    /// The fault comes at the nth call or journal line. With `during`, it comes at the first call
+    /// that is made while a step of that kind runs.
+    Moment(Stage &stage, Blow blow, int nth, std::optional<StepKind> during = {})
         : m_stage(stage)
         , m_blow(blow)
         , m_nth(nth)
+        , m_during(during)
     {
         stage.fate = [this](const QString &call) { return decide(call); };
         stage.arrived = [this](const QString &call) { follow(call); };
@@ -52,6 +56,8 @@ public:
     [[nodiscard]] std::stop_token stop() const { return m_stop.get_token(); }
     [[nodiscard]] bool hasCome() const { return !m_what.isEmpty(); }
     [[nodiscard]] QString what() const { return m_what; }
+    /// The kinds of the steps that were running when the fault came.
+    [[nodiscard]] QList<StepKind> hitSteps() const { return m_hitSteps; }
 
     /// Leaves on the computer what the dead application left there.
     void settle()
@@ -64,6 +70,18 @@ public:
 private:
     static constexpr QLatin1StringView kJournal {"journal/journal.jsonl"};
 
+    bool isDue()
+    {
+        return m_during ? !hasCome() && m_stage.runningSteps.values().contains(*m_during)
+                        : ++m_count == m_nth;
+    }
+
+    void hit(const QString &what)
+    {
+        m_what = what;
+        m_hitSteps = m_stage.runningSteps.values();
+    }
+
     Fate decide(const QString &call)
     {
         if (m_remains) {
@@ -73,10 +91,10 @@ private:
             countLines(call);
             return m_remains ? Fate::NeverSent : Fate::Answered;
         }
-        if (m_blow == Blow::DeathAfterCall || ++m_count != m_nth) {
+        if (m_blow == Blow::DeathAfterCall || !isDue()) {
             return Fate::Answered;
         }
-        m_what = call;
+        hit(call);
         switch (m_blow) {
         case Blow::RequestLost:
             return Fate::RequestLost;
@@ -92,8 +110,8 @@ private:
 
     void follow(const QString &call)
     {
-        if (m_blow == Blow::DeathAfterCall && !m_remains && ++m_count == m_nth) {
-            m_what = call;
+        if (m_blow == Blow::DeathAfterCall && !m_remains && isDue()) {
+            hit(call);
             die(0);
         }
     }
@@ -102,10 +120,15 @@ private:
     /// have been.
     void countLines(const QString &call)
     {
-        const qsizetype lines = m_stage.files().value(kJournal).count('\n');
-        const qsizetype unwritten = lines - m_nth + 1;
-        if (lines >= m_nth && unwritten <= lines - m_linesBefore) {
-            m_what = QStringLiteral("line %1, before %2").arg(m_nth).arg(call);
+        const QFileInfo journal(m_stage.pathOf(kJournal));
+        if (std::exchange(m_bytesBefore, journal.size()) == journal.size()) {
+            return;
+        }
+        const qsizetype lines = contentOf(journal.filePath()).count('\n');
+        const qsizetype line = m_during ? lines : m_nth;
+        const qsizetype unwritten = lines - line + 1;
+        if (m_during ? isDue() : lines >= line && line > m_linesBefore) {
+            hit(QStringLiteral("line %1, before %2").arg(line).arg(call));
             die(unwritten);
         }
         m_linesBefore = lines;
@@ -125,7 +148,10 @@ private:
     Stage &m_stage;
     Blow m_blow;
     int m_nth;
+    std::optional<StepKind> m_during;
+    QList<StepKind> m_hitSteps;
     int m_count = 0;
+    qint64 m_bytesBefore = 0;
     qsizetype m_linesBefore = 0;
     QString m_what;
     std::stop_source m_stop;

@@ -57,7 +57,8 @@ public:
     }
 };
 
-Async<StageOutcome> planAndRun(SitePointer site, Plan::Purpose purpose, std::stop_token stop)
+Async<StageOutcome> planAndRun(
+    SitePointer site, Plan::Purpose purpose, QMap<StepId, StepKind> *running, std::stop_token stop)
 {
     StageOutcome outcome;
     const auto journal = takeJournal(*site);
@@ -66,9 +67,13 @@ Async<StageOutcome> planAndRun(SitePointer site, Plan::Purpose purpose, std::sto
     }
     CASTELLO_CO_TRY(planned, observeAndPlan(site, purpose, stop));
     outcome.plan = planned.plan;
-    const auto listen = [&outcome, clock = site->clock](const RunEvent &event) {
+    const auto listen = [&outcome, running, clock = site->clock](const RunEvent &event) {
         outcome.said.append({clock->now(), event.error ? event.error->toString() : event.message});
-        if (event.state != StepState::Running) {
+        if (event.state == StepState::Running) {
+            running->insert(event.step,
+                std::ranges::find(std::as_const(outcome.plan.steps), event.step, &Step::id)->kind);
+        } else {
+            running->remove(event.step);
             outcome.times.insert(event.step, event.elapsed);
             outcome.words << event.step + u": "_s
                     + (event.error ? event.error->toString() : event.message);
@@ -171,7 +176,9 @@ std::shared_ptr<Site> Stage::open()
 
 std::optional<Result<StageOutcome>> Stage::run(Plan::Purpose purpose, std::stop_token stop)
 {
-    return runInVirtualTime(universe.scheduler, planAndRun(open(), purpose, std::move(stop)));
+    runningSteps.clear();
+    return runInVirtualTime(
+        universe.scheduler, planAndRun(open(), purpose, &runningSteps, std::move(stop)));
 }
 
 std::optional<Result<PlannedWorld>> Stage::plan(Plan::Purpose purpose)

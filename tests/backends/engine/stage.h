@@ -57,6 +57,8 @@ public:
     std::function<void(const QString &)> arrived;
     /// Whether this computer reaches an Image Factory, or releases of Flux; may be none.
     std::function<bool(const QUrl &)> reaches;
+    /// The steps that run() has started and not yet ended.
+    QMap<StepId, StepKind> runningSteps;
 
     /// The application, newly started: knows what lies in the folder and nothing else.
     [[nodiscard]] std::shared_ptr<Site> open();
@@ -70,6 +72,7 @@ public:
     using Files = QMap<QString, QByteArray>;
     [[nodiscard]] Files files() const;
     void restore(const Files &files);
+    [[nodiscard]] QString pathOf(const QString &name) const { return m_folder.filePath(name); }
 
     /// What the world has come to, a line each, without what differs from life to life.
     [[nodiscard]] virtual QStringList state() = 0;
@@ -77,7 +80,6 @@ public:
 protected:
     /// Gives the site its providers, whose calls pass where those of the wire do.
     virtual void connect(const std::shared_ptr<Site> &site, GuestWire &wire) = 0;
-    [[nodiscard]] QString pathOf(const QString &name) const { return m_folder.filePath(name); }
 
 private:
     std::shared_ptr<MemoryKeyStore> m_keys = std::make_shared<MemoryKeyStore>();

@@ -11,6 +11,8 @@
 
 #include <tuple>
 
+namespace tst_convergence {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -191,4 +193,7 @@ void TestConvergence::oneRunIsEnough()
 }
 
 QTEST_GUILESS_MAIN(TestConvergence)
+
+} // namespace tst_convergence
+
 #include "tst_convergence.moc"

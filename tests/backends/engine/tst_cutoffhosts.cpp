@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_cutoffhosts {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -161,4 +163,7 @@ void TestCutOffHosts::aStepSaysWhyItCannot()
 }
 
 QTEST_GUILESS_MAIN(TestCutOffHosts)
+
+} // namespace tst_cutoffhosts
+
 #include "tst_cutoffhosts.moc"

@@ -18,6 +18,8 @@
 #include <QDirIterator>
 #include <QTest>
 
+namespace tst_earlierrelease {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -220,4 +222,7 @@ void TestEarlierRelease::machinesTakeItWithoutARestart()
 }
 
 QTEST_GUILESS_MAIN(TestEarlierRelease)
+
+} // namespace tst_earlierrelease
+
 #include "tst_earlierrelease.moc"

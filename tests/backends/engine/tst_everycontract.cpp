@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_everycontract {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -53,4 +55,7 @@ void TestEveryContract::livesAndDies()
 }
 
 QTEST_GUILESS_MAIN(TestEveryContract)
+
+} // namespace tst_everycontract
+
 #include "tst_everycontract.moc"

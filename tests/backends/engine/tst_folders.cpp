@@ -6,6 +6,8 @@
 #include <QDir>
 #include <QTest>
 
+namespace tst_folders {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -43,4 +45,7 @@ void TestFolders::aKeyFileMayBeNamedFromTheHome()
 }
 
 QTEST_GUILESS_MAIN(TestFolders)
+
+} // namespace tst_folders
+
 #include "tst_folders.moc"

@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_incidents {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -207,4 +209,7 @@ void TestIncidents::noTimeServerAnswers()
 }
 
 QTEST_GUILESS_MAIN(TestIncidents)
+
+} // namespace tst_incidents
+
 #include "tst_incidents.moc"

@@ -3,15 +3,21 @@
 // A castle of six machines is deployed, grows, shrinks, changes and is destroyed. Each of these
 // runs is hit once: the application dies before or after one of its calls, or before one of its
 // lines in the journal, or a call or its answer is lost. The next run must bring the world to where
-// an undisturbed life has it. In CI some moments, spread over the runs; with CASTELLO_ALL_MOMENTS
-// every one; with CASTELLO_MOMENT=N only the Nth, told in full. In some rows Proxmox's HA manager
-// has the VMs: it goes on with what the dead application asked it for.
+// an undisturbed life has it. The moments are a sample, plus one for each kind of step that the
+// sample missed. CASTELLO_ALL_MOMENTS takes every moment; CASTELLO_MOMENT=17 or =bootstrap only
+// one. In some rows Proxmox's HA manager has the VMs: it goes on with what the dead application
+// asked it for.
 #include "tests/backends/engine/castlestage.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/support/castlebuilder.h"
+#include "tests/support/shard.h"
 
 #include <QRandomGenerator>
 #include <QTest>
+
+#include <set>
+
+namespace tst_killpoints {
 
 using namespace castello;
 using namespace castello::test;
@@ -23,7 +29,7 @@ namespace {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 constexpr int kStride = 3; ///< between two moments, in a run that does not take every one
 #else
-constexpr int kStride = 2;
+constexpr int kStride = 1;
 #endif
 
 const QList<Chapter> &chapters()
@@ -44,11 +50,17 @@ Castle sixMachines()
     return CastleBuilder().castle();
 }
 
-/// What an undisturbed life comes to after each chapter.
-QList<QStringList> undisturbedStates()
+/// What happens without a fault.
+struct Reference
+{
+    QList<QStringList> states; ///< after each chapter
+    std::set<StepKind> stepKinds; ///< of all plans
+};
+
+Reference runUndisturbed()
 {
     CastleStage stage(sixMachines());
-    QList<QStringList> states;
+    Reference reference;
     for (const Chapter &chapter : chapters()) {
         chapter.edit(stage.castle);
         const auto outcome = stage.run(chapter.purpose);
@@ -57,10 +69,14 @@ QList<QStringList> undisturbedStates()
                                  << (outcome && !*outcome ? outcome->error().toString()
                                             : outcome     ? (*outcome)->words.join(u'\n')
                                                           : u"waits for ever"_s);
+            break;
         }
-        states << stage.state();
+        for (const Step &step : (*outcome)->plan.steps) {
+            reference.stepKinds.insert(step.kind);
+        }
+        reference.states << stage.state();
     }
-    return states;
+    return reference;
 }
 
 void giveToHa(lab::Universe &universe)
@@ -102,20 +118,24 @@ private Q_SLOTS:
 
 private:
     /// Whether anything came in any chapter.
-    bool live(Blow blow, int nth, bool isUnderHa, QStringList &troubles);
-    QList<QStringList> m_expected;
+    bool live(Blow blow, bool isUnderHa, int nth, std::optional<StepKind> during = {});
+
+    Reference m_reference;
+    std::set<StepKind> m_notHit; ///< in this row
+    QStringList m_troubles; ///< of this row
 };
 
 void TestKillPoints::initTestCase()
 {
-    m_expected = undisturbedStates();
+    m_reference = runUndisturbed();
+    QCOMPARE(m_reference.states.size(), chapters().size());
     for (qsizetype i = 0; i < chapters().size(); ++i) {
-        const int machines = int(m_expected.at(i).filter(u"VM "_s).size());
+        const int machines = int(m_reference.states.at(i).filter(u"VM "_s).size());
         QCOMPARE(machines, (QList {6, 7, 7, 6, 0}).at(i));
     }
 }
 
-bool TestKillPoints::live(Blow blow, int nth, bool isUnderHa, QStringList &troubles)
+bool TestKillPoints::live(Blow blow, bool isUnderHa, int nth, std::optional<StepKind> during)
 {
     CastleStage stage(sixMachines());
     bool hasCome = false;
@@ -124,13 +144,17 @@ bool TestKillPoints::live(Blow blow, int nth, bool isUnderHa, QStringList &troub
         chapter.edit(stage.castle);
         QString what;
         {
-            Moment moment(stage, blow, nth);
+            Moment moment(stage, blow, nth, during);
             const auto hit = stage.run(chapter.purpose, moment.stop());
             moment.settle();
             hasCome = hasCome || moment.hasCome();
-            what = u"%1, %2: "_s.arg(chapter.name, moment.what());
+            for (const StepKind kind : moment.hitSteps()) {
+                m_notHit.erase(kind);
+            }
+            what = u"CASTELLO_MOMENT=%1, %2, %3: "_s.arg(
+                during ? toString(*during) : QString::number(nth), chapter.name, moment.what());
             if (!hit && !isDeath(blow)) {
-                troubles << what + u"it waits for ever"_s;
+                m_troubles << what + u"it waits for ever"_s;
             }
         }
         if (nth % 2 == 0) {
@@ -138,7 +162,7 @@ bool TestKillPoints::live(Blow blow, int nth, bool isUnderHa, QStringList &troub
         }
         const auto again = stage.run(chapter.purpose);
         if (!again || !*again || !(*again)->isComplete()) {
-            troubles << what + u"the next run is not complete: "_s
+            m_troubles << what + u"the next run is not complete: "_s
                     + (again && !*again ? again->error().toString()
                             : again     ? (*again)->words.join(u" | "_s)
                                         : u"it waits for ever"_s);
@@ -147,12 +171,13 @@ bool TestKillPoints::live(Blow blow, int nth, bool isUnderHa, QStringList &troub
         if (isUnderHa) {
             giveToHa(stage.universe); // and see what it still has in mind
         }
-        if (const QString wrong = difference(stage.state(), m_expected.at(i)); !wrong.isEmpty()) {
-            troubles << what + u"the world is another one:\n"_s + wrong;
+        if (const QString wrong = difference(stage.state(), m_reference.states.at(i));
+            !wrong.isEmpty()) {
+            m_troubles << what + u"the world is another one:\n"_s + wrong;
         }
         const auto rest = stage.plan(chapter.purpose);
         if (!rest || !*rest || !(*rest)->plan.isEmpty()) {
-            troubles << what + u"there is still something to do"_s;
+            m_troubles << what + u"there is still something to do"_s;
         }
     }
     return hasCome;
@@ -162,44 +187,51 @@ void TestKillPoints::survives_data()
 {
     QTest::addColumn<Blow>("blow");
     QTest::addColumn<bool>("isUnderHa");
-    QTest::newRow("death before a call") << Blow::DeathBeforeCall << false;
-    QTest::newRow("death after a call") << Blow::DeathAfterCall << false;
-    QTest::newRow("death before a line of the journal") << Blow::DeathBeforeLine << false;
-    QTest::newRow("a call that is not made") << Blow::NeverSent << false;
-    QTest::newRow("a lost request") << Blow::RequestLost << false;
-    QTest::newRow("a lost answer") << Blow::AnswerLost << false;
-    QTest::newRow("death after a call, under HA") << Blow::DeathAfterCall << true;
-    QTest::newRow("a lost answer, under HA") << Blow::AnswerLost << true;
+    Shard shard;
+    shard.addRow("death after a call", Blow::DeathAfterCall, false);
+    shard.addRow("death before a call", Blow::DeathBeforeCall, false);
+    shard.addRow("death before a line of the journal", Blow::DeathBeforeLine, false);
+    shard.addRow("a call that is not made", Blow::NeverSent, false);
+    shard.addRow("a lost request", Blow::RequestLost, false);
+    shard.addRow("a lost answer", Blow::AnswerLost, false);
+    shard.addRow("death after a call, under HA", Blow::DeathAfterCall, true);
+    shard.addRow("a lost answer, under HA", Blow::AnswerLost, true);
 }
 
 void TestKillPoints::survives()
 {
     QFETCH(const Blow, blow);
     QFETCH(const bool, isUnderHa);
+    m_troubles.clear();
+    if (const QString only = qEnvironmentVariable("CASTELLO_MOMENT"); !only.isEmpty()) {
+        QVERIFY2(
+            live(blow, isUnderHa, only.toInt(), stepKindNamed(only)), "no run has this moment");
+        QVERIFY2(m_troubles.isEmpty(), qPrintable(m_troubles.join(u'\n')));
+        return;
+    }
+    m_notHit = m_reference.stepKinds;
+    m_notHit.erase(StepKind::EnsureSecrets); // makes no call
     const bool isThorough = qEnvironmentVariableIsSet("CASTELLO_ALL_MOMENTS");
-    const int only = qEnvironmentVariableIntValue("CASTELLO_MOMENT");
     QRandomGenerator random(quint32(blow) + 1);
     const int stride = isUnderHa ? 3 * kStride : kStride; // of the same, a few more
-    QStringList troubles;
     int lives = 0;
-    for (int nth = std::max(1, only);;) {
-        QStringList found;
-        const bool hasCome = live(blow, nth, isUnderHa, found);
-        for (const QString &trouble : std::as_const(found)) {
-            troubles << u"moment %1: %2"_s.arg(nth).arg(trouble);
-        }
-        if (!hasCome || only > 0) {
-            break;
-        }
-        ++lives;
+    for (int nth = 1; live(blow, isUnderHa, nth); ++lives) {
         // Later ones are mostly looks at machines that are not ready yet.
         nth += isThorough ? 1 : stride * (1 + nth / 3 + int(random.bounded(8)));
     }
-    qInfo() << lives << "lives";
-    QVERIFY2(troubles.isEmpty(),
-        qPrintable(u"%1 troubles\n%2"_s.arg(troubles.size())
-                .arg(troubles.first(std::min<qsizetype>(3, troubles.size())).join(u'\n'))));
-    QVERIFY(lives * stride > 5 || only > 0);
+    qInfo() << lives << "sampled moments missed" << m_notHit.size() << "of"
+            << m_reference.stepKinds.size() << "kinds of step";
+    for (const StepKind kind : m_reference.stepKinds) {
+        if (m_notHit.contains(kind)) {
+            live(blow, isUnderHa, 0, kind);
+        }
+    }
+    for (const StepKind kind : m_notHit) {
+        m_troubles << u"no fault hit a step of the kind "_s + toString(kind);
+    }
+    QVERIFY2(m_troubles.isEmpty(),
+        qPrintable(
+            u"%1 troubles\n%2"_s.arg(m_troubles.size()).arg(m_troubles.mid(0, 3).join(u'\n'))));
 }
 
 void TestKillPoints::aMachineRebootsWithTheLastRunsConfigWhileItIsOfferedAgain()
@@ -227,4 +259,7 @@ void TestKillPoints::aMachineRebootsWithTheLastRunsConfigWhileItIsOfferedAgain()
 }
 
 QTEST_GUILESS_MAIN(TestKillPoints)
+
+} // namespace tst_killpoints
+
 #include "tst_killpoints.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_lastchecks {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -124,4 +126,7 @@ void TestLastChecks::theOnlyVmStaysWhenItHasAnotherCastlesName()
 }
 
 QTEST_GUILESS_MAIN(TestLastChecks)
+
+} // namespace tst_lastchecks
+
 #include "tst_lastchecks.moc"

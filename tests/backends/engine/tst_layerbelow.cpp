@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_layerbelow {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -117,4 +119,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestLayerBelow)
+
+} // namespace tst_layerbelow
+
 #include "tst_layerbelow.moc"

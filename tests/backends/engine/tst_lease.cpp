@@ -10,6 +10,8 @@
 #include <QSysInfo>
 #include <QTest>
 
+namespace tst_lease {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -151,4 +153,7 @@ void TestLease::aLongPauseEndsWhereAnotherTookOver()
 }
 
 QTEST_GUILESS_MAIN(TestLease)
+
+} // namespace tst_lease
+
 #include "tst_lease.moc"

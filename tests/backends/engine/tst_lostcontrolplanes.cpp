@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_lostcontrolplanes {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -177,4 +179,7 @@ void TestLostControlPlanes::aDeadMemberIsTakenOut()
 }
 
 QTEST_GUILESS_MAIN(TestLostControlPlanes)
+
+} // namespace tst_lostcontrolplanes
+
 #include "tst_lostcontrolplanes.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_machineidentity {
+
 using namespace castello;
 using namespace castello::steps;
 using namespace castello::test;
@@ -96,4 +98,7 @@ void TestMachineIdentity::refusesAnother()
 }
 
 QTEST_GUILESS_MAIN(TestMachineIdentity)
+
+} // namespace tst_machineidentity
+
 #include "tst_machineidentity.moc"

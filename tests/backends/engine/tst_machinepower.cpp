@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_machinepower {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -141,4 +143,7 @@ void TestMachinePower::uncordonsALoneControlPlaneAfterARestartThatBrokeOff()
 }
 
 QTEST_GUILESS_MAIN(TestMachinePower)
+
+} // namespace tst_machinepower
+
 #include "tst_machinepower.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_offline {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -147,4 +149,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestOffline)
+
+} // namespace tst_offline
+
 #include "tst_offline.moc"

@@ -11,6 +11,8 @@
 
 #include <QTest>
 
+namespace tst_quietworld {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -143,4 +145,7 @@ void TestQuietWorld::namesWhatWasChanged()
 }
 
 QTEST_GUILESS_MAIN(TestQuietWorld)
+
+} // namespace tst_quietworld
+
 #include "tst_quietworld.moc"

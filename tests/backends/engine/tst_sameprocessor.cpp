@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_sameprocessor {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -87,4 +89,7 @@ void TestSameProcessor::aUsersCastleSettles()
 }
 
 QTEST_GUILESS_MAIN(TestSameProcessor)
+
+} // namespace tst_sameprocessor
+
 #include "tst_sameprocessor.moc"

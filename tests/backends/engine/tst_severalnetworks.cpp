@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_severalnetworks {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -87,4 +89,7 @@ void TestSeveralNetworks::aLivingCastleGetsAnotherAndLosesIt()
 }
 
 QTEST_GUILESS_MAIN(TestSeveralNetworks)
+
+} // namespace tst_severalnetworks
+
 #include "tst_severalnetworks.moc"

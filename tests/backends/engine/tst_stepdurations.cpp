@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_stepdurations {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -37,4 +39,7 @@ void TestExperience::expectsWhatItTook()
 }
 
 QTEST_GUILESS_MAIN(TestExperience)
+
+} // namespace tst_stepdurations
+
 #include "tst_stepdurations.moc"

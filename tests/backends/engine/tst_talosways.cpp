@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_talosways {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -148,4 +150,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestTalosWays)
+
+} // namespace tst_talosways
+
 #include "tst_talosways.moc"

@@ -9,9 +9,12 @@
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/git/person.h"
 #include "tests/support/says.h"
+#include "tests/support/shard.h"
 
 #include <QRegularExpression>
 #include <QTest>
+
+namespace tst_upgrades {
 
 using namespace castello;
 using namespace castello::test;
@@ -168,10 +171,11 @@ private Q_SLOTS:
     void goesOnAfterABlowAtEveryChange_data()
     {
         QTest::addColumn<Blow>("blow");
-        QTest::newRow("death before") << Blow::DeathBeforeCall;
-        QTest::newRow("death after") << Blow::DeathAfterCall;
-        QTest::newRow("request lost") << Blow::RequestLost;
-        QTest::newRow("answer lost") << Blow::AnswerLost;
+        Shard shard;
+        shard.addRow("death before", Blow::DeathBeforeCall);
+        shard.addRow("death after", Blow::DeathAfterCall);
+        shard.addRow("request lost", Blow::RequestLost);
+        shard.addRow("answer lost", Blow::AnswerLost);
     }
 
     // Every call that changes something is hit once in each state of the machines.
@@ -552,4 +556,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestUpgrades)
+
+} // namespace tst_upgrades
+
 #include "tst_upgrades.moc"

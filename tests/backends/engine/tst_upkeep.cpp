@@ -19,6 +19,8 @@
 #include <QSslCertificate>
 #include <QTest>
 
+namespace tst_upkeep {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -219,4 +221,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestUpkeep)
+
+} // namespace tst_upkeep
+
 #include "tst_upkeep.moc"

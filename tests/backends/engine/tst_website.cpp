@@ -9,6 +9,8 @@
 #include <QSslConfiguration>
 #include <QTest>
 
+namespace tst_website {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -85,4 +87,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestWebsite)
+
+} // namespace tst_website
+
 #include "tst_website.moc"

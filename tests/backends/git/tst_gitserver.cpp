@@ -6,6 +6,8 @@
 #include "tests/support/await.h"
 #include "tests/support/gitserver.h"
 
+namespace tst_gitserver {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -99,4 +101,7 @@ void TestGitServer::canBeCancelled()
 }
 
 QTEST_GUILESS_MAIN(TestGitServer)
+
+} // namespace tst_gitserver
+
 #include "tst_gitserver.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_gitupdate {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -230,4 +232,7 @@ void TestGitUpdate::refusesSecrets()
 }
 
 QTEST_GUILESS_MAIN(TestGitUpdate)
+
+} // namespace tst_gitupdate
+
 #include "tst_gitupdate.moc"

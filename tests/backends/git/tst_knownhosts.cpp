@@ -5,6 +5,8 @@
 #include <QMessageAuthenticationCode>
 #include <QTest>
 
+namespace tst_knownhosts {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -53,4 +55,7 @@ void TestKnownHosts::finds()
 }
 
 QTEST_GUILESS_MAIN(TestKnownHosts)
+
+} // namespace tst_knownhosts
+
 #include "tst_knownhosts.moc"

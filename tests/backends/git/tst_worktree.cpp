@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_worktree {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -164,4 +166,7 @@ void TestWorkTree::saysThatAFileIsIgnored()
 }
 
 QTEST_GUILESS_MAIN(TestWorkTree)
+
+} // namespace tst_worktree
+
 #include "tst_worktree.moc"

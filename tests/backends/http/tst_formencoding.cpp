@@ -6,6 +6,8 @@
 #include <QTest>
 #include <QUrl>
 
+namespace tst_formencoding {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -61,4 +63,7 @@ void TestFormEncoding::leavesNothingToMisread()
 }
 
 QTEST_GUILESS_MAIN(TestFormEncoding)
+
+} // namespace tst_formencoding
+
 #include "tst_formencoding.moc"

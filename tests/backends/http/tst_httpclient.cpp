@@ -12,6 +12,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_httpclient {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -485,4 +487,7 @@ void TestHttpClient::probeExplains()
 }
 
 QTEST_GUILESS_MAIN(TestHttpClient)
+
+} // namespace tst_httpclient
+
 #include "tst_httpclient.moc"

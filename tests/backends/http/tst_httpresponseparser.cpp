@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_httpresponseparser {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -197,4 +199,7 @@ void TestHttpResponseParser::doesNotCareHowBytesArrive()
 }
 
 QTEST_GUILESS_MAIN(TestHttpResponseParser)
+
+} // namespace tst_httpresponseparser
+
 #include "tst_httpresponseparser.moc"

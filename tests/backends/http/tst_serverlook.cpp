@@ -7,9 +7,12 @@
 #include "backends/secrets/pki/pki.h"
 #include "tests/support/await.h"
 #include "tests/support/scriptedserver.h"
+#include "tests/support/timeouts.h"
 
 #include <QTcpServer>
 #include <QTest>
+
+namespace tst_serverlook {
 
 using namespace castello;
 using namespace castello::test;
@@ -236,4 +239,7 @@ void TestServerLook::cancels()
 }
 
 QTEST_GUILESS_MAIN(TestServerLook)
+
+} // namespace tst_serverlook
+
 #include "tst_serverlook.moc"

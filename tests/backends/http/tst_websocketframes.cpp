@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_websocketframes {
+
 using namespace castello;
 using Message = WebSocketMessage;
 
@@ -68,4 +70,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestWebSocketFrames)
+
+} // namespace tst_websocketframes
+
 #include "tst_websocketframes.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_imagefactory {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -136,4 +138,7 @@ void TestImageFactory::knowsWhereImagesAre()
 }
 
 QTEST_GUILESS_MAIN(TestImageFactory)
+
+} // namespace tst_imagefactory
+
 #include "tst_imagefactory.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_kubeconfig {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -90,4 +92,7 @@ void TestKubeconfig::refuses()
 }
 
 QTEST_GUILESS_MAIN(TestKubeconfig)
+
+} // namespace tst_kubeconfig
+
 #include "tst_kubeconfig.moc"

@@ -9,6 +9,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_kubernetesclient {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -486,4 +488,7 @@ void TestKubernetesClient::silence()
 }
 
 QTEST_GUILESS_MAIN(TestKubernetesClient)
+
+} // namespace tst_kubernetesclient
+
 #include "tst_kubernetesclient.moc"

@@ -11,6 +11,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_kubernetesstreams {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -189,4 +191,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestKubernetesStreams)
+
+} // namespace tst_kubernetesstreams
+
 #include "tst_kubernetesstreams.moc"

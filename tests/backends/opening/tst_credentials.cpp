@@ -11,6 +11,8 @@
 #include <QTcpServer>
 #include <QTest>
 
+namespace tst_credentials {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -168,4 +170,7 @@ void TestKeptLogins::aLookThatNobodyWantedIsNoFirstUse()
 }
 
 QTEST_GUILESS_MAIN(TestKeptLogins)
+
+} // namespace tst_credentials
+
 #include "tst_credentials.moc"

@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_history {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -134,4 +136,7 @@ void TestHistory::readsOlderJournals()
 }
 
 QTEST_GUILESS_MAIN(TestHistory)
+
+} // namespace tst_history
+
 #include "tst_history.moc"

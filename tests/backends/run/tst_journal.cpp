@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_journal {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -18,6 +20,7 @@ class TestJournal : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void remembersFactsOfARunThatDidNotEnd();
+    void returnsOpenFactsInSortedOrder();
     void forgetsFactsOfAStepThatSucceeded();
     void movesACompleteRunToTheHistory();
     void keepsAnIncompleteRun();
@@ -64,6 +67,18 @@ void TestJournal::remembersFactsOfARunThatDidNotEnd()
     QCOMPARE(journal->fact(u"create-vm/a"_s, u"upid"_s), u"UPID:2"_s);
     QVERIFY(!journal->fact(u"create-vm/b"_s, u"upid"_s));
     QVERIFY(!journal->fact(u"create-vm/a"_s, u"vmid"_s));
+}
+
+void TestJournal::returnsOpenFactsInSortedOrder()
+{
+    const auto journal = opened();
+    QVERIFY(journal && journal->beginRun({}));
+    for (int number = 29; number >= 10; --number) {
+        QVERIFY(journal->recordFact(u"create-vm/%1"_s.arg(number), u"task"_s, u"UPID"_s));
+    }
+    const auto facts = Journal::readOpenFacts(m_folder->path());
+    QCOMPARE(facts.size(), 20);
+    QVERIFY(std::ranges::is_sorted(facts, {}, &JournalFact::step));
 }
 
 void TestJournal::forgetsFactsOfAStepThatSucceeded()
@@ -176,4 +191,7 @@ void TestJournal::saysWhichFolderIsFull()
 }
 
 QTEST_GUILESS_MAIN(TestJournal)
+
+} // namespace tst_journal
+
 #include "tst_journal.moc"

@@ -11,6 +11,8 @@
 
 #include <algorithm>
 
+namespace tst_planrunner {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using std::chrono::seconds;
@@ -379,4 +381,7 @@ void TestPlanRunner::journalThatCannotBeWrittenStartsNothing()
 }
 
 QTEST_GUILESS_MAIN(TestPlanRunner)
+
+} // namespace tst_planrunner
+
 #include "tst_planrunner.moc"

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace tst_schedule {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using std::chrono::seconds;
@@ -150,4 +152,7 @@ void TestSchedule::anyPlanIsWalkedToItsEnd()
 }
 
 QTEST_GUILESS_MAIN(TestSchedule)
+
+} // namespace tst_schedule
+
 #include "tst_schedule.moc"

@@ -12,6 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+namespace tst_processsecurity {
+
 using namespace castello;
 
 namespace {
@@ -93,4 +95,7 @@ void TestProcessSecurity::abortLeavesNoCore()
 }
 
 QTEST_GUILESS_MAIN(TestProcessSecurity)
+
+} // namespace tst_processsecurity
+
 #include "tst_processsecurity.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_clustersurvey {
+
 using namespace castello;
 using namespace castello::test;
 using namespace std::chrono_literals;
@@ -161,4 +163,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestClusterSurvey)
+
+} // namespace tst_clustersurvey
+
 #include "tst_clustersurvey.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_configdifference {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -54,4 +56,7 @@ void TestConfigDifference::reads()
 }
 
 QTEST_GUILESS_MAIN(TestConfigDifference)
+
+} // namespace tst_configdifference
+
 #include "tst_configdifference.moc"

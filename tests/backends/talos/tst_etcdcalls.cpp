@@ -9,9 +9,12 @@
 #include "tests/support/await.h"
 #include "tests/support/loopback.h"
 #include "tests/support/scriptedgrpc.h"
+#include "tests/support/timeouts.h"
 
 #include <QProtobufSerializer>
 #include <QTest>
+
+namespace tst_etcdcalls {
 
 using namespace castello;
 using namespace castello::test;
@@ -233,4 +236,7 @@ void TestEtcdCalls::readsTheBootId()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdCalls)
+
+} // namespace tst_etcdcalls
+
 #include "tst_etcdcalls.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_grpcstatus {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -78,4 +80,7 @@ void TestGrpcStatus::decodes()
 }
 
 QTEST_GUILESS_MAIN(TestGrpcStatus)
+
+} // namespace tst_grpcstatus
+
 #include "tst_grpcstatus.moc"

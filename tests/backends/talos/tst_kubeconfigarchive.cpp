@@ -7,6 +7,8 @@
 
 #include <zlib.h>
 
+namespace tst_kubeconfigarchive {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -150,4 +152,7 @@ void TestKubeconfigArchive::survivesAnyDamage()
 }
 
 QTEST_GUILESS_MAIN(TestKubeconfigArchive)
+
+} // namespace tst_kubeconfigarchive
+
 #include "tst_kubeconfigarchive.moc"

@@ -7,9 +7,12 @@
 #include "tests/support/await.h"
 #include "tests/support/loopback.h"
 #include "tests/support/scriptedgrpc.h"
+#include "tests/support/timeouts.h"
 
 #include <QProtobufSerializer>
 #include <QTest>
+
+namespace tst_talosclient {
 
 using namespace castello;
 using namespace castello::test;
@@ -535,4 +538,7 @@ void TestTalosClient::presence()
 }
 
 QTEST_GUILESS_MAIN(TestTalosClient)
+
+} // namespace tst_talosclient
+
 #include "tst_talosclient.moc"

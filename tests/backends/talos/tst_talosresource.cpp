@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_talosresource {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -89,4 +91,7 @@ void TestTalosResource::refusesWhatIsNoYaml()
 }
 
 QTEST_GUILESS_MAIN(TestTalosResource)
+
+} // namespace tst_talosresource
+
 #include "tst_talosresource.moc"

@@ -7,9 +7,12 @@
 #include "tests/support/await.h"
 #include "tests/support/loopback.h"
 #include "tests/support/scriptedgrpc.h"
+#include "tests/support/timeouts.h"
 
 #include <QProtobufSerializer>
 #include <QTest>
+
+namespace tst_talostroubles {
 
 using namespace castello;
 using namespace castello::test;
@@ -176,4 +179,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestTalosTroubles)
+
+} // namespace tst_talostroubles
+
 #include "tst_talostroubles.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_upgradecalls {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -102,4 +104,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestUpgradeCalls)
+
+} // namespace tst_upgradecalls
+
 #include "tst_upgradecalls.moc"

@@ -11,6 +11,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_keytypes {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -106,4 +108,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestKeyTypes)
+
+} // namespace tst_keytypes
+
 #include "tst_keytypes.moc"

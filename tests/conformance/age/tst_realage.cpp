@@ -8,6 +8,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_realage {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -101,4 +103,7 @@ void TestRealAge::isOpenedByUs()
 }
 
 QTEST_GUILESS_MAIN(TestRealAge)
+
+} // namespace tst_realage
+
 #include "tst_realage.moc"

@@ -10,6 +10,8 @@
 
 #include <QJsonArray>
 
+namespace tst_realvolumes {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -211,4 +213,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRealVolumes)
+
+} // namespace tst_realvolumes
+
 #include "tst_realvolumes.moc"

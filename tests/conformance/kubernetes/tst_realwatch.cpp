@@ -8,6 +8,7 @@
 #include "model/health/castleevent.h"
 #include "tests/conformance/kubernetes/realcontrolplane.h"
 #include "tests/support/says.h"
+#include "tests/support/timeouts.h"
 
 #include <QJsonDocument>
 #include <QRandomGenerator>
@@ -15,6 +16,8 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTest>
+
+namespace tst_realwatch {
 
 using namespace castello;
 using namespace castello::test;
@@ -227,4 +230,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestRealWatch)
+
+} // namespace tst_realwatch
+
 #include "tst_realwatch.moc"

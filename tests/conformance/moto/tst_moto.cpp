@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_moto {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace castello::test;
@@ -78,4 +80,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestMoto)
+
+} // namespace tst_moto
+
 #include "tst_moto.moc"

@@ -15,6 +15,8 @@
 #include <QTest>
 #include <QUrlQuery>
 
+namespace tst_motolife {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -224,4 +226,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestMotoLife)
+
+} // namespace tst_motolife
+
 #include "tst_motolife.moc"

@@ -18,8 +18,11 @@
 #include "tests/support/gitserver.h"
 #include "tests/support/memorykeystore.h"
 #include "tests/support/shared.h"
+#include "tests/support/timeouts.h"
 
 #include <algorithm>
+
+namespace tst_realflux {
 
 using namespace castello;
 using namespace castello::test;
@@ -305,4 +308,7 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
 }
 
 QTEST_GUILESS_MAIN(TestRealFlux)
+
+} // namespace tst_realflux
+
 #include "tst_realflux.moc"

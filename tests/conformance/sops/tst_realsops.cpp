@@ -18,6 +18,8 @@
 #include <atomic>
 #include <thread>
 
+namespace tst_realsops {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -219,4 +221,7 @@ void TestRealSops::isNotFaster()
 }
 
 QTEST_GUILESS_MAIN(TestRealSops)
+
+} // namespace tst_realsops
+
 #include "tst_realsops.moc"

@@ -11,6 +11,8 @@
 #include <QStandardPaths>
 #include <QTest>
 
+namespace tst_realtalos {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -194,4 +196,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRealTalos)
+
+} // namespace tst_realtalos
+
 #include "tst_realtalos.moc"

@@ -18,6 +18,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_realtofu {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -209,4 +211,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRealTofu)
+
+} // namespace tst_realtofu
+
 #include "tst_realtofu.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_units {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -57,4 +59,7 @@ void TestUnits::refuses()
 }
 
 QTEST_GUILESS_MAIN(TestUnits)
+
+} // namespace tst_units
+
 #include "tst_units.moc"

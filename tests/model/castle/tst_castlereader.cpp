@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_castlereader {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -306,4 +308,7 @@ void TestCastleReader::stopsAtAnotherKindOfDocument()
 }
 
 QTEST_GUILESS_MAIN(TestCastleReader)
+
+} // namespace tst_castlereader
+
 #include "tst_castlereader.moc"

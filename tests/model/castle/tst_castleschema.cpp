@@ -13,6 +13,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+namespace tst_castleschema {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -161,4 +163,7 @@ void TestCastleSchema::describesEverything()
 }
 
 QTEST_GUILESS_MAIN(TestCastleSchema)
+
+} // namespace tst_castleschema
+
 #include "tst_castleschema.moc"

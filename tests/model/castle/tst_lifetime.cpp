@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_lifetime {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -68,4 +70,7 @@ void TestLifetime::endsWhereTimeGoesFaster()
 }
 
 QTEST_APPLESS_MAIN(TestLifetime)
+
+} // namespace tst_lifetime
+
 #include "tst_lifetime.moc"

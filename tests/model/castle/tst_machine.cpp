@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_machine {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using test::CastleBuilder;
@@ -88,4 +90,7 @@ void TestMachine::addressesEndAlike()
 }
 
 QTEST_GUILESS_MAIN(TestMachine)
+
+} // namespace tst_machine
+
 #include "tst_machine.moc"

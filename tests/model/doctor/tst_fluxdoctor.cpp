@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_fluxdoctor {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -230,4 +232,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestFluxDoctor)
+
+} // namespace tst_fluxdoctor
+
 #include "tst_fluxdoctor.moc"

@@ -14,6 +14,8 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 
+namespace tst_castledocument {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -305,4 +307,7 @@ void TestCastleDocument::seesSecrets()
 }
 
 QTEST_GUILESS_MAIN(TestCastleDocument)
+
+} // namespace tst_castledocument
+
 #include "tst_castledocument.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_documentedit {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -366,4 +368,7 @@ void TestDocumentEdit::addsAndRemovesKeysOfAnyDocument()
 }
 
 QTEST_GUILESS_MAIN(TestDocumentEdit)
+
+} // namespace tst_documentedit
+
 #include "tst_documentedit.moc"

@@ -7,6 +7,8 @@
 #include <QFile>
 #include <QTest>
 
+namespace tst_fieldchange {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -267,4 +269,7 @@ void TestFieldChange::keepsCommentsInLists()
 }
 
 QTEST_GUILESS_MAIN(TestFieldChange)
+
+} // namespace tst_fieldchange
+
 #include "tst_fieldchange.moc"

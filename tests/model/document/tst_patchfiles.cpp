@@ -7,6 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_patchfiles {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -88,4 +90,7 @@ void TestPatchFiles::keepsThemAsFiles()
 }
 
 QTEST_GUILESS_MAIN(TestPatchFiles)
+
+} // namespace tst_patchfiles
+
 #include "tst_patchfiles.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_textpaths {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -93,4 +95,7 @@ void TestTextPaths::findsPaths()
 }
 
 QTEST_GUILESS_MAIN(TestTextPaths)
+
+} // namespace tst_textpaths
+
 #include "tst_textpaths.moc"

@@ -8,6 +8,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_writingstyles {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -88,4 +90,7 @@ void TestWritingStyles::onlyTheValueChanges()
 }
 
 QTEST_GUILESS_MAIN(TestWritingStyles)
+
+} // namespace tst_writingstyles
+
 #include "tst_writingstyles.moc"

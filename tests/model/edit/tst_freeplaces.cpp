@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_freeplaces {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -130,4 +132,7 @@ void TestFreePlaces::theServerToBeReplacedIsNoMachine()
 }
 
 QTEST_GUILESS_MAIN(TestFreePlaces)
+
+} // namespace tst_freeplaces
+
 #include "tst_freeplaces.moc"

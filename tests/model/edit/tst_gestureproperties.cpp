@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_gestureproperties {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using test::GestureDocument;
@@ -164,4 +166,7 @@ void TestGestureProperties::anyGesturesLeaveACastleAndCanBeTakenBack()
 }
 
 QTEST_GUILESS_MAIN(TestGestureProperties)
+
+} // namespace tst_gestureproperties
+
 #include "tst_gestureproperties.moc"

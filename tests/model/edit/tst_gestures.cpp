@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_gestures {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using test::GestureDocument;
@@ -459,4 +461,7 @@ void TestGestures::fixesAloneMakeADeployableCastle()
 }
 
 QTEST_GUILESS_MAIN(TestGestures)
+
+} // namespace tst_gestures
+
 #include "tst_gestures.moc"

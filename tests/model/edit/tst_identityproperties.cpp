@@ -10,6 +10,8 @@
 
 #include <algorithm>
 
+namespace tst_identityproperties {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -117,4 +119,7 @@ void TestIdentityProperties::machinesKeepWhatTheyHave()
 }
 
 QTEST_GUILESS_MAIN(TestIdentityProperties)
+
+} // namespace tst_identityproperties
+
 #include "tst_identityproperties.moc"

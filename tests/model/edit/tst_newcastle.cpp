@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_newcastle {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using test::CastleBuilder;
@@ -87,4 +89,7 @@ void TestNewCastle::isWrittenForPeople()
 }
 
 QTEST_GUILESS_MAIN(TestNewCastle)
+
+} // namespace tst_newcastle
+
 #include "tst_newcastle.moc"

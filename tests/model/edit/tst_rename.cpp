@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_rename {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -128,4 +130,7 @@ void TestRename::keepsNetworkCards()
 }
 
 QTEST_GUILESS_MAIN(TestRename)
+
+} // namespace tst_rename
+
 #include "tst_rename.moc"

@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_ciliuminstaller {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -119,4 +121,7 @@ void TestCiliumInstaller::livingClustersGetTheSameScript()
 }
 
 QTEST_GUILESS_MAIN(TestCiliumInstaller)
+
+} // namespace tst_ciliuminstaller
+
 #include "tst_ciliuminstaller.moc"

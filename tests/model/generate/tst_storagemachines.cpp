@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_storagemachines {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -49,4 +51,7 @@ void TestStorageMachines::picks()
 }
 
 QTEST_GUILESS_MAIN(TestStorageMachines)
+
+} // namespace tst_storagemachines
+
 #include "tst_storagemachines.moc"

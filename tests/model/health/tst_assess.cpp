@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_assess {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -283,4 +285,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAssess)
+
+} // namespace tst_assess
+
 #include "tst_assess.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_drill {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -61,4 +63,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestDrill)
+
+} // namespace tst_drill
+
 #include "tst_drill.moc"

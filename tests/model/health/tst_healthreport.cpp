@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_healthreport {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -121,4 +123,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestHealthReport)
+
+} // namespace tst_healthreport
+
 #include "tst_healthreport.moc"

@@ -10,6 +10,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_hcl {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -124,4 +126,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestHcl)
+
+} // namespace tst_hcl
+
 #include "tst_hcl.moc"

@@ -13,6 +13,8 @@
 
 #include <algorithm>
 
+namespace tst_importcastle {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace castello::test;
@@ -465,4 +467,7 @@ void TestImportCastle::refusesTooManyMachines()
 }
 
 QTEST_GUILESS_MAIN(TestImportCastle)
+
+} // namespace tst_importcastle
+
 #include "tst_importcastle.moc"

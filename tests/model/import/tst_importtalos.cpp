@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_importtalos {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -320,4 +322,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestImportTalos)
+
+} // namespace tst_importtalos
+
 #include "tst_importtalos.moc"

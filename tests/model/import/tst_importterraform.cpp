@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_importterraform {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -376,4 +378,7 @@ resource "proxmox_vm_qemu" "w" {
 }
 
 QTEST_GUILESS_MAIN(TestImportTerraform)
+
+} // namespace tst_importterraform
+
 #include "tst_importterraform.moc"

@@ -12,6 +12,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_newdocuments {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -82,4 +84,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestNewDocuments)
+
+} // namespace tst_newdocuments
+
 #include "tst_newdocuments.moc"

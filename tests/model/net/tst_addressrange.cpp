@@ -8,6 +8,8 @@
 
 #include <limits>
 
+namespace tst_addressrange {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -131,4 +133,7 @@ void TestAddressRange::agreesWithArithmetic()
 }
 
 QTEST_GUILESS_MAIN(TestAddressRange)
+
+} // namespace tst_addressrange
+
 #include "tst_addressrange.moc"

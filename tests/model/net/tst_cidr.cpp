@@ -6,6 +6,8 @@
 #include <QHostAddress>
 #include <QTest>
 
+namespace tst_cidr {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -145,4 +147,7 @@ void TestCidr::overlapIsContainment()
 }
 
 QTEST_GUILESS_MAIN(TestCidr)
+
+} // namespace tst_cidr
+
 #include "tst_cidr.moc"

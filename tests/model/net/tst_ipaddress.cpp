@@ -6,6 +6,8 @@
 #include <QHostAddress>
 #include <QTest>
 
+namespace tst_ipaddress {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -159,4 +161,7 @@ void TestIpAddress::readsBackWhatItWrites()
 }
 
 QTEST_GUILESS_MAIN(TestIpAddress)
+
+} // namespace tst_ipaddress
+
 #include "tst_ipaddress.moc"

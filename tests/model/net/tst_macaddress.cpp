@@ -5,6 +5,8 @@
 #include <QSet>
 #include <QTest>
 
+namespace tst_macaddress {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -80,4 +82,7 @@ void TestMacAddress::derivesLocalUnicastAddressesThatDiffer()
 }
 
 QTEST_GUILESS_MAIN(TestMacAddress)
+
+} // namespace tst_macaddress
+
 #include "tst_macaddress.moc"

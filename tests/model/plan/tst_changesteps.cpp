@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_changesteps {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -331,4 +333,7 @@ void TestChangeSteps::aHalfMadeCloneIsNotWhereItsTemplateWas()
 }
 
 QTEST_GUILESS_MAIN(TestChangeSteps)
+
+} // namespace tst_changesteps
+
 #include "tst_changesteps.moc"

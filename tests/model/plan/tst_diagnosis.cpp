@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_diagnosis {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -114,4 +116,7 @@ void TestDiagnosis::saysWhenNothingIsKnown()
 }
 
 QTEST_GUILESS_MAIN(TestDiagnosis)
+
+} // namespace tst_diagnosis
+
 #include "tst_diagnosis.moc"

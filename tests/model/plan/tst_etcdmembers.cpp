@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_etcdmembers {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -99,4 +101,7 @@ void TestEtcdMembers::whoMayHaveDataComesBeforeWhoHasNone()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdMembers)
+
+} // namespace tst_etcdmembers
+
 #include "tst_etcdmembers.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_gitopssteps {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -335,4 +337,7 @@ void TestGitOpsSteps::encryptionStays()
 }
 
 QTEST_GUILESS_MAIN(TestGitOpsSteps)
+
+} // namespace tst_gitopssteps
+
 #include "tst_gitopssteps.moc"

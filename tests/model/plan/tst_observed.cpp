@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_observed {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -112,4 +114,7 @@ void TestObserved::tagIsLowerCase()
 }
 
 QTEST_GUILESS_MAIN(TestObserved)
+
+} // namespace tst_observed
+
 #include "tst_observed.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_ownership {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -258,4 +260,7 @@ void TestOwnership::otherNameIsReported()
 }
 
 QTEST_GUILESS_MAIN(TestOwnership)
+
+} // namespace tst_ownership
+
 #include "tst_ownership.moc"

@@ -7,6 +7,8 @@
 #include <QSet>
 #include <QTest>
 
+namespace tst_plan {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -84,4 +86,7 @@ void TestPlan::findsWhatIsNoOrder()
 }
 
 QTEST_GUILESS_MAIN(TestPlan)
+
+} // namespace tst_plan
+
 #include "tst_plan.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_planner {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -375,4 +377,7 @@ void TestPlanner::jsonIsReadStrictly()
 }
 
 QTEST_GUILESS_MAIN(TestPlanner)
+
+} // namespace tst_planner
+
 #include "tst_planner.moc"

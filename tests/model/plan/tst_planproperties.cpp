@@ -11,6 +11,8 @@
 #include <QSet>
 #include <QTest>
 
+namespace tst_planproperties {
+
 using namespace castello;
 using namespace castello::test;
 
@@ -354,4 +356,7 @@ void TestPlanProperties::whatIsOutOfSightIsLeftAlone()
 }
 
 QTEST_GUILESS_MAIN(TestPlanProperties)
+
+} // namespace tst_planproperties
+
 #include "tst_planproperties.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_plansummary {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -51,4 +53,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestPlanSummary)
+
+} // namespace tst_plansummary
+
 #include "tst_plansummary.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_plantime {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -74,4 +76,7 @@ void TestPlanTime::countsWhatIsLeft()
 }
 
 QTEST_GUILESS_MAIN(TestPlanTime)
+
+} // namespace tst_plantime
+
 #include "tst_plantime.moc"

@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_upgradesteps {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -160,4 +162,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestUpgradeSteps)
+
+} // namespace tst_upgradesteps
+
 #include "tst_upgradesteps.moc"

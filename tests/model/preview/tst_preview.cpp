@@ -12,6 +12,8 @@
 
 #include <QTest>
 
+namespace tst_preview {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -220,4 +222,7 @@ void TestPreview::findsTheFileOfAnItem()
 }
 
 QTEST_GUILESS_MAIN(TestPreview)
+
+} // namespace tst_preview
+
 #include "tst_preview.moc"

@@ -8,6 +8,8 @@
 #include <QFile>
 #include <QTest>
 
+namespace tst_schemafields {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -184,4 +186,7 @@ void TestSchemaFields::refusesWhatIsNoSchema()
 }
 
 QTEST_GUILESS_MAIN(TestSchemaFields)
+
+} // namespace tst_schemafields
+
 #include "tst_schemafields.moc"

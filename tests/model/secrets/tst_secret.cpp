@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_secret {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -47,4 +49,7 @@ void TestSecret::wipesItsOwnBytesOnly()
 }
 
 QTEST_GUILESS_MAIN(TestSecret)
+
+} // namespace tst_secret
+
 #include "tst_secret.moc"

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace tst_linediff {
+
 using namespace castello;
 
 namespace {
@@ -148,4 +150,7 @@ void TestLineDiff::writesHunks()
 }
 
 QTEST_GUILESS_MAIN(TestLineDiff)
+
+} // namespace tst_linediff
+
 #include "tst_linediff.moc"

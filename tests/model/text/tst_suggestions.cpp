@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_suggestions {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -39,4 +41,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestSuggestions)
+
+} // namespace tst_suggestions
+
 #include "tst_suggestions.moc"

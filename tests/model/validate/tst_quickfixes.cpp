@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_quickfixes {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -118,4 +120,7 @@ void TestQuickFixes::keepWhatWasMeant()
 }
 
 QTEST_GUILESS_MAIN(TestQuickFixes)
+
+} // namespace tst_quickfixes
+
 #include "tst_quickfixes.moc"

@@ -15,6 +15,8 @@
 #include <QSet>
 #include <QTest>
 
+namespace tst_validate {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -303,4 +305,7 @@ void TestValidate::showsNoRecipientThatMayBeAnIdentity()
 }
 
 QTEST_GUILESS_MAIN(TestValidate)
+
+} // namespace tst_validate
+
 #include "tst_validate.moc"

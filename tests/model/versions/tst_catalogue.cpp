@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_catalogue {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -107,4 +109,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestCatalogue)
+
+} // namespace tst_catalogue
+
 #include "tst_catalogue.moc"

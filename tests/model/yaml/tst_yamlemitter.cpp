@@ -14,6 +14,8 @@
 #include <QStandardPaths>
 #include <QTest>
 
+namespace tst_yamlemitter {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -323,4 +325,7 @@ void TestYamlEmitter::anotherReaderGetsTheSameStrings()
 }
 
 QTEST_GUILESS_MAIN(TestYamlEmitter)
+
+} // namespace tst_yamlemitter
+
 #include "tst_yamlemitter.moc"

@@ -9,6 +9,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+namespace tst_yamljson {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -36,4 +38,7 @@ void TestYamlJson::takesAKeyWithoutText()
 }
 
 QTEST_GUILESS_MAIN(TestYamlJson)
+
+} // namespace tst_yamljson
+
 #include "tst_yamljson.moc"

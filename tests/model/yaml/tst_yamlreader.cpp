@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_yamlreader {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using Kind = YamlValue::Kind;
@@ -51,6 +53,7 @@ private Q_SLOTS:
     void reads();
     void refuses_data();
     void refuses();
+    void isStrictWithGeneratedText();
     void knowsPositions();
     void countsColumnsInCharacters();
     void marksALeftOutValueAtItsKey();
@@ -120,6 +123,17 @@ void TestYamlReader::reads()
         QFAIL(qPrintable(value.error().message));
     }
     QTEST(describe(*value), "expected");
+}
+
+void TestYamlReader::isStrictWithGeneratedText()
+{
+    const QByteArray valid = "a: [1, yes, '2']\nb: |\n  text\n---\nc: ~\n";
+    QVERIFY(readYamlDocuments(valid, YamlDialect::Generated).value()
+        == readYamlDocuments(valid).value());
+    for (const char *invalid :
+        {"a: 1\na: 2\n", "1: a\n", "a: &x {b: 1}\nc: {<<: *x}\n", "a: [\n"}) {
+        QVERIFY2(!readYamlDocuments(invalid, YamlDialect::Generated), invalid);
+    }
 }
 
 void TestYamlReader::refuses_data()
@@ -308,4 +322,7 @@ void TestYamlReader::resolvesMergeKeysWhenAsked()
 }
 
 QTEST_GUILESS_MAIN(TestYamlReader)
+
+} // namespace tst_yamlreader
+
 #include "tst_yamlreader.moc"

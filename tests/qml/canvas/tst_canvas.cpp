@@ -7,6 +7,7 @@
 #include "tests/support/canvasstage.h"
 #include "tests/support/liveworld.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QAccessible>
 #include <QQuickWindow>
@@ -14,6 +15,8 @@
 #include <QSGRendererInterface>
 #include <QSignalSpy>
 #include <QTest>
+
+namespace tst_canvas {
 
 using namespace castello;
 using namespace castello::test;
@@ -400,4 +403,7 @@ void TestCanvas::aRunDrawsOnlyWhatChanges()
 }
 
 QTEST_MAIN(TestCanvas)
+
+} // namespace tst_canvas
+
 #include "tst_canvas.moc"

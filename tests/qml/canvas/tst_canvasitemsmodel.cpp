@@ -8,6 +8,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_canvasitemsmodel {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -202,4 +204,7 @@ void TestCanvasItemsModel::aSmallPanKeepsTheRows()
 }
 
 QTEST_GUILESS_MAIN(TestCanvasItemsModel)
+
+} // namespace tst_canvasitemsmodel
+
 #include "tst_canvasitemsmodel.moc"

@@ -3,9 +3,12 @@
 #include "qml/canvas/models/canvasviewmodel.h"
 #include "qml/canvas/painting/edgecurve.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QSignalSpy>
 #include <QTest>
+
+namespace tst_canvasviewmodel {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -351,4 +354,7 @@ void TestCanvasViewModel::tellsAboutWhatIsUnderThePointer()
 }
 
 QTEST_MAIN(TestCanvasViewModel)
+
+} // namespace tst_canvasviewmodel
+
 #include "tst_canvasviewmodel.moc"

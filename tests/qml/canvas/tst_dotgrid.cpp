@@ -5,6 +5,8 @@
 #include <QQuickWindow>
 #include <QTest>
 
+namespace tst_dotgrid {
+
 using namespace castello;
 
 class TestDotGrid : public QObject
@@ -34,4 +36,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestDotGrid)
+
+} // namespace tst_dotgrid
+
 #include "tst_dotgrid.moc"

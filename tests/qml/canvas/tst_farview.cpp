@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_farview {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -80,4 +82,7 @@ void TestFarView::aFewHaveDelegatesFromAfarToo()
 }
 
 QTEST_MAIN(TestFarView)
+
+} // namespace tst_farview
+
 #include "tst_farview.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_firstview {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -153,4 +155,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestFirstView)
+
+} // namespace tst_firstview
+
 #include "tst_firstview.moc"

@@ -8,6 +8,8 @@
 #include <QLineF>
 #include <QTest>
 
+namespace tst_scenebuilder {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -381,4 +383,7 @@ void TestSceneBuilder::edgesFaceTheirTarget()
 }
 
 QTEST_GUILESS_MAIN(TestSceneBuilder)
+
+} // namespace tst_scenebuilder
+
 #include "tst_scenebuilder.moc"

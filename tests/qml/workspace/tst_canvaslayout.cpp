@@ -7,6 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_canvaslayout {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -106,4 +108,7 @@ void TestCanvasLayout::saysWhatIsDamaged()
 }
 
 QTEST_GUILESS_MAIN(TestCanvasLayout)
+
+} // namespace tst_canvaslayout
+
 #include "tst_canvaslayout.moc"

@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_documentsession {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -331,4 +333,7 @@ void TestDocumentSession::aThousandRandomEditsUndoneAndRedone()
 }
 
 QTEST_GUILESS_MAIN(TestDocumentSession)
+
+} // namespace tst_documentsession
+
 #include "tst_documentsession.moc"

@@ -5,6 +5,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_livestate {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -295,4 +297,7 @@ void TestLiveState::everyStateHasAName()
 }
 
 QTEST_GUILESS_MAIN(TestLiveState)
+
+} // namespace tst_livestate
+
 #include "tst_livestate.moc"

@@ -5,6 +5,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_selection {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -72,4 +74,7 @@ void TestSelection::revealsWhatItSelects()
 }
 
 QTEST_GUILESS_MAIN(TestSelection)
+
+} // namespace tst_selection
+
 #include "tst_selection.moc"

@@ -16,10 +16,12 @@ foreach(name common machine state storage)
             --plugin=protoc-gen-grpc=${grpc_cpp_plugin} ${proto_folder}/${name}.proto
         DEPENDS ${proto_folder}/${name}.proto
         VERBATIM)
+    # The services share a unit. The messages cannot, because protoc gives their tables the same names in each file.
+    set_source_files_properties(${generated}/${name}.grpc.pb.cc PROPERTIES UNITY_GROUP services)
     list(APPEND generated_sources ${outputs})
 endforeach()
 add_library(castello_lab_talos_proto STATIC ${generated_sources})
-set_target_properties(castello_lab_talos_proto PROPERTIES AUTOMOC OFF POSITION_INDEPENDENT_CODE ON)
+set_target_properties(castello_lab_talos_proto PROPERTIES POSITION_INDEPENDENT_CODE ON UNITY_BUILD ${CASTELLO_UNITY} UNITY_BUILD_MODE GROUP)
 target_compile_definitions(castello_lab_talos_proto PRIVATE
     common=castello_lab_common cosi=castello_lab_cosi machine=castello_lab_machine)
 target_include_directories(castello_lab_talos_proto SYSTEM PUBLIC ${generated})

@@ -6,6 +6,7 @@
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 #include "tests/support/unplugging.h"
 
 #include <QAbstractButton>
@@ -14,6 +15,8 @@
 #include <QMenu>
 #include <QSignalSpy>
 #include <QTest>
+
+namespace tst_drawing {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -488,4 +491,7 @@ void TestDrawing::droppedThingsLieWhereAPersonArranges()
 }
 
 QTEST_MAIN(TestDrawing)
+
+} // namespace tst_drawing
+
 #include "tst_drawing.moc"

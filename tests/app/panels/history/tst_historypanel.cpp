@@ -6,6 +6,8 @@
 #include <QTest>
 #include <QTimeZone>
 
+namespace tst_historypanel {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -70,4 +72,7 @@ void TestHistoryPanel::comparesWithTheRunBefore()
 }
 
 QTEST_MAIN(TestHistoryPanel)
+
+} // namespace tst_historypanel
+
 #include "tst_historypanel.moc"

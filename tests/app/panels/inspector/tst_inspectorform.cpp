@@ -7,6 +7,8 @@
 #include <QFile>
 #include <QTest>
 
+namespace tst_inspectorform {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -146,4 +148,7 @@ void TestInspectorForm::leavesTheIdentityAlone()
 }
 
 QTEST_GUILESS_MAIN(TestInspectorForm)
+
+} // namespace tst_inspectorform
+
 #include "tst_inspectorform.moc"

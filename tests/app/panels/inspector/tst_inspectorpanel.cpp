@@ -6,6 +6,7 @@
 #include "model/edit/newcastle.h"
 #include "qml/theme/theme.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractSpinBox>
 #include <QCheckBox>
@@ -22,6 +23,8 @@
 #include <QToolButton>
 
 #include <memory>
+
+namespace tst_inspectorpanel {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -575,4 +578,7 @@ void TestInspectorPanel::endsWhereItBeganAfterRandomEdits()
 }
 
 QTEST_MAIN(TestInspectorPanel)
+
+} // namespace tst_inspectorpanel
+
 #include "tst_inspectorpanel.moc"

@@ -11,6 +11,7 @@
 #include "tests/support/madeupnews.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
@@ -22,6 +23,8 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace tst_livingpanels {
 
 using namespace castello;
 using namespace castello::test;
@@ -255,4 +258,7 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestLivingPanels)
+
+} // namespace tst_livingpanels
+
 #include "tst_livingpanels.moc"

@@ -5,12 +5,15 @@
 #include "app/panels/outline/outlineview.h"
 #include "model/plan/planner.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractItemModelTester>
 #include <QAccessible>
 #include <QLabel>
 #include <QSignalSpy>
 #include <QTest>
+
+namespace tst_outline {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -287,4 +290,7 @@ void TestOutline::aStepChangesOnlyItsMachine()
 }
 
 QTEST_MAIN(TestOutline)
+
+} // namespace tst_outline
+
 #include "tst_outline.moc"

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/palette/palettepanel.h"
+#include "tests/support/timeouts.h"
 
 #include <QScrollArea>
 #include <QTest>
+
+namespace tst_palettepanel {
 
 using namespace castello;
 
@@ -27,4 +30,7 @@ void TestPalettePanel::cutsNoTileOffInANarrowDock()
 }
 
 QTEST_MAIN(TestPalettePanel)
+
+} // namespace tst_palettepanel
+
 #include "tst_palettepanel.moc"

@@ -4,6 +4,7 @@
 #include "app/panels/plan/planpanel.h"
 #include "model/plan/planner.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractItemModelTester>
 #include <QLabel>
@@ -14,6 +15,8 @@
 #include <QTreeView>
 
 #include <algorithm>
+
+namespace tst_planpanel {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -168,4 +171,7 @@ void TestPlanPanel::fitsHalfASmallScreen()
 }
 
 QTEST_MAIN(TestPlanPanel)
+
+} // namespace tst_planpanel
+
 #include "tst_planpanel.moc"

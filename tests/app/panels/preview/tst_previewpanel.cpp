@@ -3,6 +3,7 @@
 #include "app/panels/preview/filepage.h"
 #include "app/panels/preview/previewpanel.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -19,6 +20,8 @@
 #include <QTest>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_previewpanel {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -236,4 +239,7 @@ void TestPreviewPanel::forgetsWhatItStillAsksFor()
 }
 
 QTEST_MAIN(TestPreviewPanel)
+
+} // namespace tst_previewpanel
+
 #include "tst_previewpanel.moc"

@@ -12,6 +12,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_previewstate {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -195,4 +197,7 @@ void TestPreviewState::keepsTheTreeThroughChanges()
 }
 
 QTEST_MAIN(TestPreviewState)
+
+} // namespace tst_previewstate
+
 #include "tst_previewstate.moc"

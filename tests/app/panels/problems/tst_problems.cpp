@@ -14,6 +14,8 @@
 #include <QTest>
 #include <QToolButton>
 
+namespace tst_problems {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -269,4 +271,7 @@ void TestProblems::listsWhatStoodInTheWayOfThePlan()
 }
 
 QTEST_MAIN(TestProblems)
+
+} // namespace tst_problems
+
 #include "tst_problems.moc"

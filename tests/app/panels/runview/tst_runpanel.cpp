@@ -4,6 +4,7 @@
 #include "app/panels/runview/runpanel.h"
 #include "model/plan/planner.h"
 #include "tests/support/sample.h"
+#include "tests/support/timeouts.h"
 
 #include <QAbstractItemModelTester>
 #include <QLabel>
@@ -13,6 +14,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTreeView>
+
+namespace tst_runpanel {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -236,4 +239,7 @@ void TestRunPanel::ticksOnlyDuringARun()
 }
 
 QTEST_MAIN(TestRunPanel)
+
+} // namespace tst_runpanel
+
 #include "tst_runpanel.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_showntext {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -83,4 +85,7 @@ void TestShownText::keepsLineEndsAndMark()
 }
 
 QTEST_GUILESS_MAIN(TestShownText)
+
+} // namespace tst_showntext
+
 #include "tst_showntext.moc"

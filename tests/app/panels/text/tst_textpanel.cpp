@@ -14,6 +14,8 @@
 
 #include <memory>
 
+namespace tst_textpanel {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -255,4 +257,7 @@ void TestTextPanel::endsWhereItBeganAfterRandomEdits()
 }
 
 QTEST_MAIN(TestTextPanel)
+
+} // namespace tst_textpanel
+
 #include "tst_textpanel.moc"

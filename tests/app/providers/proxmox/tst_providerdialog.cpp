@@ -17,6 +17,7 @@
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
+#include "tests/support/timeouts.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -34,6 +35,8 @@
 #include <QTest>
 
 #include <algorithm>
+
+namespace tst_providerdialog {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -468,4 +471,7 @@ void TestProviderDialog::isReachedFromEverywhere()
 }
 
 QTEST_MAIN(TestProviderDialog)
+
+} // namespace tst_providerdialog
+
 #include "tst_providerdialog.moc"

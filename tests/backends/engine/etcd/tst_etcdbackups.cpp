@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_etcdbackups {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -200,4 +202,7 @@ void TestEtcdBackups::aFullDiskLeavesNothing()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdBackups)
+
+} // namespace tst_etcdbackups
+
 #include "tst_etcdbackups.moc"

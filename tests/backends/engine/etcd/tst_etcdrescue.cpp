@@ -14,6 +14,8 @@
 
 #include <QTest>
 
+namespace tst_etcdrescue {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -378,4 +380,7 @@ void TestEtcdRescue::leavesAloneWhatAnEarlierRunRestored()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdRescue)
+
+} // namespace tst_etcdrescue
+
 #include "tst_etcdrescue.moc"

@@ -8,6 +8,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_generatedfolder {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -192,4 +194,7 @@ void TestGeneratedFolder::keepsToItsFolder()
 }
 
 QTEST_GUILESS_MAIN(TestGeneratedFolder)
+
+} // namespace tst_generatedfolder
+
 #include "tst_generatedfolder.moc"

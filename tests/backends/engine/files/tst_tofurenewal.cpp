@@ -8,6 +8,8 @@
 #include <QProcess>
 #include <QTest>
 
+namespace tst_tofurenewal {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -145,4 +147,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestTofuRenewal)
+
+} // namespace tst_tofurenewal
+
 #include "tst_tofurenewal.moc"

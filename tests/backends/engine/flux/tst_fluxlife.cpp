@@ -15,6 +15,8 @@
 
 #include <QTest>
 
+namespace tst_fluxlife {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -542,4 +544,7 @@ void TestFluxLife::provesNamesByDns()
 }
 
 QTEST_GUILESS_MAIN(TestFluxLife)
+
+} // namespace tst_fluxlife
+
 #include "tst_fluxlife.moc"

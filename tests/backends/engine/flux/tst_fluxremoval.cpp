@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_fluxremoval {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -327,4 +329,7 @@ void TestFluxRemoval::aPersonsOwnLonghornStays()
 }
 
 QTEST_GUILESS_MAIN(TestFluxRemoval)
+
+} // namespace tst_fluxremoval
+
 #include "tst_fluxremoval.moc"

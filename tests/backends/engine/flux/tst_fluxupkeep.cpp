@@ -17,6 +17,8 @@
 #include <QDirIterator>
 #include <QTest>
 
+namespace tst_fluxupkeep {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -323,4 +325,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestFluxUpkeep)
+
+} // namespace tst_fluxupkeep
+
 #include "tst_fluxupkeep.moc"

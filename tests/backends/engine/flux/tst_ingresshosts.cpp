@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_ingresshosts {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -81,4 +83,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestIngressHosts)
+
+} // namespace tst_ingresshosts
+
 #include "tst_ingresshosts.moc"

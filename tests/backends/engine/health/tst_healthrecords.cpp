@@ -5,6 +5,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_healthrecords {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -84,4 +86,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestHealthRecords)
+
+} // namespace tst_healthrecords
+
 #include "tst_healthrecords.moc"

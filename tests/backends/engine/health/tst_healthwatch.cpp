@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_healthwatch {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -298,4 +300,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestHealthWatch)
+
+} // namespace tst_healthwatch
+
 #include "tst_healthwatch.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_logreader {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -104,4 +106,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestLogReader)
+
+} // namespace tst_logreader
+
 #include "tst_logreader.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_operations {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -163,4 +165,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestOperations)
+
+} // namespace tst_operations
+
 #include "tst_operations.moc"

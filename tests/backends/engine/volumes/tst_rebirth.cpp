@@ -11,10 +11,13 @@
 #include "tests/backends/engine/volumes/datastage.h"
 #include "tests/support/says.h"
 #include "tests/support/schema.h"
+#include "tests/support/shard.h"
 #include "tests/support/shared.h"
 
 #include <QRegularExpression>
 #include <QTest>
+
+namespace tst_rebirth {
 
 using namespace castello;
 using namespace castello::test;
@@ -108,10 +111,11 @@ private Q_SLOTS:
     void goesOnAfterABlowAtEveryChange_data()
     {
         QTest::addColumn<Blow>("blow");
-        QTest::newRow("death before") << Blow::DeathBeforeCall;
-        QTest::newRow("death after") << Blow::DeathAfterCall;
-        QTest::newRow("request lost") << Blow::RequestLost;
-        QTest::newRow("answer lost") << Blow::AnswerLost;
+        Shard shard;
+        shard.addRow("death before", Blow::DeathBeforeCall);
+        shard.addRow("death after", Blow::DeathAfterCall);
+        shard.addRow("request lost", Blow::RequestLost);
+        shard.addRow("answer lost", Blow::AnswerLost);
     }
 
     // Each kind of call that changes the cluster or takes a VM away is hit once for each of its
@@ -462,4 +466,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRebirth)
+
+} // namespace tst_rebirth
+
 #include "tst_rebirth.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_volumeoperations {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -246,4 +248,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestVolumeOperations)
+
+} // namespace tst_volumeoperations
+
 #include "tst_volumeoperations.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_faults {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -223,4 +225,7 @@ void TestFaults::aDeadDestroyLeavesAStub()
 }
 
 QTEST_GUILESS_MAIN(TestFaults)
+
+} // namespace tst_faults
+
 #include "tst_faults.moc"

@@ -10,6 +10,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+namespace tst_faultscript {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -187,4 +189,7 @@ void TestFaultScript::comesAsOftenAsItSays()
 }
 
 QTEST_GUILESS_MAIN(TestFaultScript)
+
+} // namespace tst_faultscript
+
 #include "tst_faultscript.moc"

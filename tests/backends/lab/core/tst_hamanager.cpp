@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_hamanager {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -188,4 +190,7 @@ void TestHaManager::isAskedByAdministrators()
 }
 
 QTEST_GUILESS_MAIN(TestHaManager)
+
+} // namespace tst_hamanager
+
 #include "tst_hamanager.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_outage {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -122,4 +124,7 @@ void TestOutage::isFencedAndReplaced()
 }
 
 QTEST_GUILESS_MAIN(TestOutage)
+
+} // namespace tst_outage
+
 #include "tst_outage.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_pveclone {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -147,4 +149,7 @@ void TestPveClone::refuses()
 }
 
 QTEST_GUILESS_MAIN(TestPveClone)
+
+} // namespace tst_pveclone
+
 #include "tst_pveclone.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_pvedrives {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -71,4 +73,7 @@ void TestPveDrives::aMediumIsNotChangedWhileItRuns()
 }
 
 QTEST_GUILESS_MAIN(TestPveDrives)
+
+} // namespace tst_pvedrives
+
 #include "tst_pvedrives.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_pvelife {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -279,4 +281,7 @@ void TestPveLife::anEmptyDiskLeavesItToTheCd()
 }
 
 QTEST_GUILESS_MAIN(TestPveLife)
+
+} // namespace tst_pvelife
+
 #include "tst_pvelife.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_pvelogin {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -236,4 +238,7 @@ void TestPveLogin::tokensCannotLogIn()
 }
 
 QTEST_GUILESS_MAIN(TestPveLogin)
+
+} // namespace tst_pvelogin
+
 #include "tst_pvelogin.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_pvemigration {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -178,4 +180,7 @@ void TestPveMigration::anInterruptedOneLeavesItsLock()
 }
 
 QTEST_GUILESS_MAIN(TestPveMigration)
+
+} // namespace tst_pvemigration
+
 #include "tst_pvemigration.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_pverights {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -136,4 +138,7 @@ void TestPveRights::expires()
 }
 
 QTEST_GUILESS_MAIN(TestPveRights)
+
+} // namespace tst_pverights
+
 #include "tst_pverights.moc"

@@ -6,6 +6,8 @@
 #include <QCryptographicHash>
 #include <QTest>
 
+namespace tst_pveupload {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -203,4 +205,7 @@ void TestPveUpload::needsTheRight()
 }
 
 QTEST_GUILESS_MAIN(TestPveUpload)
+
+} // namespace tst_pveupload
+
 #include "tst_pveupload.moc"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/callqueue.h"
+#include "tests/support/timeouts.h"
 
 #include <QTest>
 #include <QThread>
@@ -8,6 +9,8 @@
 #include <atomic>
 #include <memory>
 #include <thread>
+
+namespace tst_callqueue {
 
 using namespace castello::lab;
 
@@ -92,4 +95,7 @@ void TestCallQueue::survivesManyCallersAtOnce()
 }
 
 QTEST_GUILESS_MAIN(TestCallQueue)
+
+} // namespace tst_callqueue
+
 #include "tst_callqueue.moc"

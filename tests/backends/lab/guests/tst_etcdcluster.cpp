@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+namespace tst_etcdcluster {
+
 using namespace castello::lab;
 using namespace std::chrono_literals;
 
@@ -98,4 +100,7 @@ void TestEtcdCluster::promotesAfterFifteenSecondsUp()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdCluster)
+
+} // namespace tst_etcdcluster
+
 #include "tst_etcdcluster.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_etcdrecovery {
+
 using namespace castello::test;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -143,4 +145,7 @@ void TestEtcdRecovery::wipesOnePartitionAlone()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdRecovery)
+
+} // namespace tst_etcdrecovery
+
 #include "tst_etcdrecovery.moc"

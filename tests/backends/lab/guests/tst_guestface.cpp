@@ -10,6 +10,8 @@
 
 #include <memory>
 
+namespace tst_guestface {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -229,4 +231,7 @@ void TestGuestFace::closesWithTheMachine()
 }
 
 QTEST_GUILESS_MAIN(TestGuestFace)
+
+} // namespace tst_guestface
+
 #include "tst_guestface.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_guestpark {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -436,4 +438,7 @@ void TestGuestPark::resets()
 }
 
 QTEST_GUILESS_MAIN(TestGuestPark)
+
+} // namespace tst_guestpark
+
 #include "tst_guestpark.moc"

@@ -17,6 +17,8 @@
 #include <QTest>
 #include <QTimer>
 
+namespace tst_kubernetesapi {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -281,4 +283,7 @@ void TestKubernetesApi::kubectlDrainsAndDeletes()
 }
 
 QTEST_GUILESS_MAIN(TestKubernetesApi)
+
+} // namespace tst_kubernetesapi
+
 #include "tst_kubernetesapi.moc"

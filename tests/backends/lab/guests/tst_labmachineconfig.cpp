@@ -12,6 +12,8 @@
 #include <QFile>
 #include <QTest>
 
+namespace tst_labmachineconfig {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -183,4 +185,7 @@ void TestLabMachineConfig::namesEverythingThatIsWrong()
 }
 
 QTEST_GUILESS_MAIN(TestLabMachineConfig)
+
+} // namespace tst_labmachineconfig
+
 #include "tst_labmachineconfig.moc"

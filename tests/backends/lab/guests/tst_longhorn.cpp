@@ -13,6 +13,8 @@
 
 #include <QTest>
 
+namespace tst_longhorn {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -131,4 +133,7 @@ void TestLonghorn::keepsDataWhereTheCastleSays()
 }
 
 QTEST_GUILESS_MAIN(TestLonghorn)
+
+} // namespace tst_longhorn
+
 #include "tst_longhorn.moc"

@@ -3,11 +3,14 @@
 #include "backends/lab/guests/face/guestface.h"
 #include "backends/lab/guests/face/talosproto.h"
 #include "pkisecrets.h"
+#include "tests/support/timeouts.h"
 
 #include <QTest>
 
 #include <atomic>
 #include <thread>
+
+namespace tst_talosserver {
 
 using namespace castello;
 using namespace castello::test;
@@ -65,4 +68,7 @@ void TestTalosServer::goesDownUnderWaitingCallers()
 }
 
 QTEST_GUILESS_MAIN(TestTalosServer)
+
+} // namespace tst_talosserver
+
 #include "tst_talosserver.moc"

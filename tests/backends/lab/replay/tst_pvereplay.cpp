@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+namespace tst_pvereplay {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -178,4 +180,7 @@ void TestPveReplay::theLabHoldsNoRecordedBody()
 }
 
 QTEST_GUILESS_MAIN(TestPveReplay)
+
+} // namespace tst_pvereplay
+
 #include "tst_pvereplay.moc"

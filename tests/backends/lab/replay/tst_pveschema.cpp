@@ -10,6 +10,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_pveschema {
+
 using namespace castello;
 using namespace castello::lab;
 using namespace Qt::StringLiterals;
@@ -239,4 +241,7 @@ void TestPveSchema::propertyString()
 }
 
 QTEST_GUILESS_MAIN(TestPveSchema)
+
+} // namespace tst_pveschema
+
 #include "tst_pveschema.moc"

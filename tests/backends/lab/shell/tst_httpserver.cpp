@@ -4,9 +4,12 @@
 #include "backends/http/tlskeys.h"
 #include "backends/lab/shell/httpserver.h"
 #include "backends/secrets/pki/pki.h"
+#include "tests/support/timeouts.h"
 
 #include <QSslSocket>
 #include <QTest>
+
+namespace tst_httpserver {
 
 using namespace castello;
 using namespace castello::lab;
@@ -154,4 +157,7 @@ void TestHttpServer::closesAfterAnErrorAndAfterSoManyRequests()
 }
 
 QTEST_GUILESS_MAIN(TestHttpServer)
+
+} // namespace tst_httpserver
+
 #include "tst_httpserver.moc"

@@ -3,6 +3,8 @@
 #include "backends/lab/client/labaddressmap.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/client/labprocess.h"
+#include "tests/support/places.h"
+#include "tests/support/timeouts.h"
 
 #include <QCoroTask>
 #include <QFile>
@@ -11,6 +13,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QUrl>
+
+namespace tst_labprocess {
 
 using namespace castello;
 using namespace Qt::StringLiterals;
@@ -38,7 +42,7 @@ void TestLabProcess::saysThatNoneRuns()
 void TestLabProcess::startsOnceAndKeepsItsWorld()
 {
     const QTemporaryDir folder;
-    const LabProgram program {QStringLiteral(CASTELLO_LAB_PROGRAM), 50};
+    const LabProgram program {test::buildPath(u"bin/castello-lab"_s), 50};
     const auto lab = QCoro::waitFor(startLab(folder.path(), program, {}));
     QVERIFY2(lab.has_value(), lab ? "" : qPrintable(lab.error().toString()));
     const auto again = QCoro::waitFor(startLab(folder.path(), program, {}));
@@ -96,7 +100,7 @@ void TestLabProcess::takesScenariosFromFilesAndTests()
         }
         file.close();
         QProcess lab;
-        lab.start(QStringLiteral(CASTELLO_LAB_PROGRAM),
+        lab.start(test::buildPath(u"bin/castello-lab"_s),
             {u"--state"_s, folder.path(), u"--scenario"_s, path});
         lab.waitForFinished();
         return QString::fromUtf8(lab.readAllStandardError());
@@ -105,7 +109,7 @@ void TestLabProcess::takesScenariosFromFilesAndTests()
     QVERIFY2(said.contains(path + u":2:"_s) && said.contains(u"worker-death"_s), qPrintable(said));
 
     const auto lab
-        = QCoro::waitFor(startLab(folder.path(), {QStringLiteral(CASTELLO_LAB_PROGRAM), 50}, {}));
+        = QCoro::waitFor(startLab(folder.path(), {test::buildPath(u"bin/castello-lab"_s), 50}, {}));
     QVERIFY2(lab.has_value(), lab ? "" : qPrintable(lab.error().toString()));
     const auto scenario = [](const char *fault, const char *when) {
         return QJsonObject {{u"faults"_s,
@@ -144,7 +148,7 @@ void TestLabProcess::resetEndsConnections()
 {
     const QTemporaryDir folder;
     const auto lab
-        = QCoro::waitFor(startLab(folder.path(), {QStringLiteral(CASTELLO_LAB_PROGRAM), 50}, {}));
+        = QCoro::waitFor(startLab(folder.path(), {test::buildPath(u"bin/castello-lab"_s), 50}, {}));
     QVERIFY(lab.has_value());
     const auto credentials = QCoro::waitFor(lab->credentials({}));
     QVERIFY(credentials.has_value());
@@ -171,4 +175,7 @@ void TestLabProcess::shortensLongSocketPaths()
 }
 
 QTEST_GUILESS_MAIN(TestLabProcess)
+
+} // namespace tst_labprocess
+
 #include "tst_labprocess.moc"

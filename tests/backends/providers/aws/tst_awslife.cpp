@@ -3,9 +3,12 @@
 #include "backends/engine/castleage.h"
 #include "tests/backends/providers/aws/awsstage.h"
 #include "tests/support/says.h"
+#include "tests/support/shard.h"
 
 #include <QTest>
 #include <QUrlQuery>
+
+namespace tst_awslife {
 
 using namespace castello;
 using namespace castello::test;
@@ -53,9 +56,10 @@ class TestAwsLife : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void initTestCase() { m_expected = undisturbedInventories(); }
+
     void livesAndLeavesNothing()
     {
-        m_expected = undisturbedInventories();
         const auto count = [this](int chapter, const QString &kind) {
             return m_expected.at(chapter).value(kind);
         };
@@ -71,11 +75,12 @@ private Q_SLOTS:
     void survives_data()
     {
         QTest::addColumn<Blow>("blow");
-        QTest::newRow("death before a call") << Blow::DeathBeforeCall;
-        QTest::newRow("death after a call") << Blow::DeathAfterCall;
-        QTest::newRow("death before a line of the journal") << Blow::DeathBeforeLine;
-        QTest::newRow("a lost request") << Blow::RequestLost;
-        QTest::newRow("a lost answer") << Blow::AnswerLost;
+        Shard shard;
+        shard.addRow("death before a call", Blow::DeathBeforeCall);
+        shard.addRow("death after a call", Blow::DeathAfterCall);
+        shard.addRow("death before a line of the journal", Blow::DeathBeforeLine);
+        shard.addRow("a lost request", Blow::RequestLost);
+        shard.addRow("a lost answer", Blow::AnswerLost);
     }
 
     /// In CI some moments; with CASTELLO_ALL_MOMENTS many more.
@@ -383,4 +388,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestAwsLife)
+
+} // namespace tst_awslife
+
 #include "tst_awslife.moc"

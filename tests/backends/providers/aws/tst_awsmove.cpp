@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_awsmove {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -328,4 +330,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsMove)
+
+} // namespace tst_awsmove
+
 #include "tst_awsmove.moc"

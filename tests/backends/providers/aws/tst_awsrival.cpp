@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_awsrival {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -215,7 +217,7 @@ private Q_SLOTS:
                         : QStringList();
                 }
             };
-            const QString told = u"seed %1: "_s.arg(seed);
+            const QString told = u"CASTELLO_FIRST_SEED=%1 ./dev test tst_awsrival: "_s.arg(seed);
             std::ignore = stage.run(Plan::Purpose::Deploy, stop.get_token());
             launches += int(std::ranges::any_of(stage.region.instances,
                 [](const Instance &it) { return !it.clientToken.isEmpty(); }));
@@ -244,4 +246,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsRival)
+
+} // namespace tst_awsrival
+
 #include "tst_awsrival.moc"

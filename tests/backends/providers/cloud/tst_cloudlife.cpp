@@ -6,8 +6,11 @@
 #include "model/validate/validate.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/providers/cloud/cloudstage.h"
+#include "tests/support/shard.h"
 
 #include <QTest>
+
+namespace tst_cloudlife {
 
 using namespace castello;
 using namespace castello::test;
@@ -211,12 +214,13 @@ void TestCloudLife::aVmThatChangesHandsDuringTheRunStays()
 void TestCloudLife::survives_data()
 {
     QTest::addColumn<Blow>("blow");
+    Shard shard;
     // Each step has a line before it begins, one before each change, and one when it has ended.
-    QTest::newRow("death before every line of the journal") << Blow::DeathBeforeLine;
-    QTest::newRow("death before a call") << Blow::DeathBeforeCall;
-    QTest::newRow("death after a call") << Blow::DeathAfterCall;
-    QTest::newRow("a lost request") << Blow::RequestLost;
-    QTest::newRow("a lost answer") << Blow::AnswerLost;
+    shard.addRow("death before every line of the journal", Blow::DeathBeforeLine);
+    shard.addRow("death before a call", Blow::DeathBeforeCall);
+    shard.addRow("death after a call", Blow::DeathAfterCall);
+    shard.addRow("a lost request", Blow::RequestLost);
+    shard.addRow("a lost answer", Blow::AnswerLost);
 }
 
 /// The Nth moment of each chapter is hit. In CI some, with CASTELLO_ALL_MOMENTS every one.
@@ -251,4 +255,7 @@ void TestCloudLife::survives()
 }
 
 QTEST_GUILESS_MAIN(TestCloudLife)
+
+} // namespace tst_cloudlife
+
 #include "tst_cloudlife.moc"

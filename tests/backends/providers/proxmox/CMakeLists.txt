@@ -1,33 +1,24 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
+castello_add_test_program(tests_proxmox)
 add_subdirectory(api)
 castello_add_test(tst_adoption LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_adoption PRIVATE vmstage.cpp vmstage.h)
 castello_add_test(preflight/tst_hostaddresses LINK castello_engine castello_proxmox castello_lab_core)
 castello_add_test(tst_preflight LINK castello_engine castello_proxmox)
 castello_add_test(preflight/tst_templaterules LINK castello_engine castello_proxmox)
 castello_add_test(images/tst_imagecache LINK castello_engine castello_proxmox castello_lab_core)
 castello_add_test(images/tst_imagesteps LINK castello_engine castello_proxmox castello_lab_core)
 castello_add_test(images/tst_halfimages LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_halfimages PRIVATE vmstage.cpp vmstage.h)
 castello_add_test(preflight/tst_survey LINK castello_engine castello_proxmox castello_lab_core)
 castello_add_test(tst_diskplaces LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_diskplaces PRIVATE vmstage.cpp vmstage.h)
 castello_add_test(preflight/tst_grants LINK castello_engine castello_proxmox castello_lab_core)
 castello_add_test(tst_inventory LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_inventory PRIVATE vmstage.cpp vmstage.h)
 castello_add_test(tst_interruptedrun LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_interruptedrun PRIVATE vmstage.cpp vmstage.h)
 castello_add_test(tst_movedvms LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_movedvms PRIVATE vmstage.cpp vmstage.h)
-castello_add_test(tst_interleavings LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_interleavings PRIVATE rival.cpp rival.h)
+castello_add_test(tst_interleavings LINK castello_engine castello_proxmox castello_lab_core SOURCES rival.cpp
+    SHARDS 4 PROPERTIES COST 30 TIMEOUT 1500)
 castello_add_test(tst_proxmoxtraffic LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_proxmoxtraffic PRIVATE vmstage.cpp vmstage.h)
 castello_add_test(tst_everyrelease LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_everyrelease PRIVATE vmstage.cpp vmstage.h)
-castello_add_test(tst_faults_deploy LINK castello_engine castello_proxmox castello_lab_core)
-target_sources(tst_faults_deploy PRIVATE vmstage.cpp vmstage.h)
-set_tests_properties(tst_faults_deploy PROPERTIES COST 800 TIMEOUT 3600) # under a sanitizer
-set_tests_properties(tst_interleavings PROPERTIES COST 900 TIMEOUT 1500) # the longest: begun first
+castello_add_test(tst_faults_deploy LINK castello_engine castello_proxmox castello_lab_core SOURCES vmstage.cpp
+    SHARDS 4 PROPERTIES COST 30 TIMEOUT 3600) # under a sanitizer
 castello_add_test(tst_datacentres LINK castello_test_castlestage)

@@ -11,13 +11,14 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_adoption {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 using Change = std::function<void(lab::Vm &)>;
-Q_DECLARE_METATYPE(Change)
 
 namespace {
 
@@ -286,4 +287,7 @@ void TestAdoption::cancels()
 }
 
 QTEST_GUILESS_MAIN(TestAdoption)
+
+} // namespace tst_adoption
+
 #include "tst_adoption.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_datacentres {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -121,4 +123,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestDataCentres)
+
+} // namespace tst_datacentres
+
 #include "tst_datacentres.moc"

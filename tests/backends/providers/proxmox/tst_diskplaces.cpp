@@ -7,6 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_diskplaces {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -124,4 +126,7 @@ void TestDiskPlaces::aDiskThatIsAddedReplacesNothing()
 }
 
 QTEST_GUILESS_MAIN(TestDiskPlaces)
+
+} // namespace tst_diskplaces
+
 #include "tst_diskplaces.moc"

@@ -6,6 +6,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_everyrelease {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -155,4 +157,7 @@ void TestEveryRelease::installsWhereTheStorageTakesIsosOnly()
 }
 
 QTEST_GUILESS_MAIN(TestEveryRelease)
+
+} // namespace tst_everyrelease
+
 #include "tst_everyrelease.moc"

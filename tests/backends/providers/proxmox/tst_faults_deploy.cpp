@@ -8,11 +8,14 @@
 #include "model/plan/ownership.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
 #include "tests/support/files.h"
+#include "tests/support/shard.h"
 
 #include <QDir>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace tst_faults_deploy {
 
 using namespace castello;
 using namespace castello::test;
@@ -362,8 +365,9 @@ private Q_SLOTS:
     void somethingHappened();
 
 private:
-    static void addRows(
+    void addRows(
         const QByteArray &phase, const QList<QByteArray> &targets, const QList<QByteArray> &faults);
+    Shard m_shard;
     Tally m_tally;
 };
 
@@ -372,6 +376,9 @@ void TestFaultsDeploy::addRows(
 {
     for (const QByteArray &target : targets) {
         for (const QByteArray &fault : faults) {
+            if (!m_shard.takesNext()) {
+                continue;
+            }
             QByteArray name = phase + ", " + target + ": " + fault;
             name.replace("\"fault\": ", "").replace('"', "");
             QTest::addRow("%s", name.constData())
@@ -530,7 +537,7 @@ void TestFaultsDeploy::somethingHappened()
     for (const auto &[text, times] : m_tally.errors.asKeyValueRange()) {
         qInfo().noquote() << times << text;
     }
-    if (m_tally.trials < 500) {
+    if (m_tally.trials * m_shard.count() < 500) {
         QSKIP("too few trials to say");
     }
     QVERIFY(m_tally.complete > 0 && m_tally.complete < m_tally.trials);
@@ -538,4 +545,7 @@ void TestFaultsDeploy::somethingHappened()
 }
 
 QTEST_GUILESS_MAIN(TestFaultsDeploy)
+
+} // namespace tst_faults_deploy
+
 #include "tst_faults_deploy.moc"

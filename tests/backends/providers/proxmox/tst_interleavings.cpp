@@ -14,11 +14,14 @@
 #include "tests/support/files.h"
 #include "tests/support/labtransport.h"
 #include "tests/support/proxmoxover.h"
+#include "tests/support/shard.h"
 
 #include <QDir>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace tst_interleavings {
 
 using namespace castello;
 using namespace castello::test;
@@ -432,7 +435,7 @@ void TestInterleavings::nothingForeignIsTouchedAndNothingIsForgotten_data()
 {
     QTest::addColumn<int>("first");
     QTest::addColumn<int>("last");
-    constexpr int kInARow = 250; // each row has its own time limit
+    constexpr int kInARow = 125; // each row has its own time limit
     const int one = qEnvironmentVariableIntValue("CASTELLO_INTERLEAVING");
     const int many = qEnvironmentVariableIsSet("CASTELLO_INTERLEAVINGS")
         ? qEnvironmentVariableIntValue("CASTELLO_INTERLEAVINGS")
@@ -441,9 +444,12 @@ void TestInterleavings::nothingForeignIsTouchedAndNothingIsForgotten_data()
         QTest::addRow("%d", one) << one << one;
         return;
     }
+    Shard shard;
     for (int first = 1; first <= many; first += kInARow) {
         const int last = std::min(first + kInARow - 1, many);
-        QTest::addRow("%d to %d", first, last) << first << last;
+        if (shard.takesNext()) {
+            QTest::addRow("%d to %d", first, last) << first << last;
+        }
     }
 }
 
@@ -459,7 +465,8 @@ void TestInterleavings::nothingForeignIsTouchedAndNothingIsForgotten()
         story.live();
         ++m_stories;
         if (!story.violations().isEmpty()) {
-            failures << u"seed %1: %2"_s.arg(seed).arg(story.violations().join(u"; "_s));
+            failures << u"CASTELLO_INTERLEAVING=%1 ./dev test tst_interleavings: %2"_s.arg(seed)
+                            .arg(story.violations().join(u"; "_s));
         }
         if (first == last) {
             qInfo().noquote() << story.words().join(u'\n');
@@ -488,4 +495,7 @@ void TestInterleavings::somethingHappened()
 }
 
 QTEST_GUILESS_MAIN(TestInterleavings)
+
+} // namespace tst_interleavings
+
 #include "tst_interleavings.moc"

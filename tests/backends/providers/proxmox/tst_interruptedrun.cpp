@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_interruptedrun {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -126,4 +128,7 @@ void TestInterrupted::aShutdownHoldsUpNoDestruction()
 }
 
 QTEST_GUILESS_MAIN(TestInterrupted)
+
+} // namespace tst_interruptedrun
+
 #include "tst_interruptedrun.moc"

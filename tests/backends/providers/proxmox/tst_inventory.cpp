@@ -12,6 +12,8 @@
 
 #include <algorithm>
 
+namespace tst_inventory {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -233,4 +235,7 @@ void TestInventory::tellsFailures()
 }
 
 QTEST_GUILESS_MAIN(TestInventory)
+
+} // namespace tst_inventory
+
 #include "tst_inventory.moc"

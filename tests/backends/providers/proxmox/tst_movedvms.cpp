@@ -15,6 +15,8 @@
 
 #include <limits>
 
+namespace tst_movedvms {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -273,4 +275,7 @@ void TestMovedVms::whatWasAgreedMayStillBeDone()
 }
 
 QTEST_GUILESS_MAIN(TestMovedVms)
+
+} // namespace tst_movedvms
+
 #include "tst_movedvms.moc"

@@ -20,6 +20,8 @@
 
 #include <functional>
 
+namespace tst_preflight {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -76,7 +78,6 @@ QList<Diagnostic> judged(const ProviderView &view)
 } // namespace
 
 using Spoil = std::function<void(ProviderView &)>;
-Q_DECLARE_METATYPE(Spoil)
 
 class TestPreflight : public QObject
 {
@@ -467,4 +468,7 @@ void TestPreflight::castlesShareNoSecrets()
 }
 
 QTEST_GUILESS_MAIN(TestPreflight)
+
+} // namespace tst_preflight
+
 #include "tst_preflight.moc"

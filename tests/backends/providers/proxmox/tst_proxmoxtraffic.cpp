@@ -11,6 +11,8 @@
 #include <QTest>
 #include <QUrlQuery>
 
+namespace tst_proxmoxtraffic {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -317,4 +319,7 @@ void TestProxmoxTraffic::tellsWhatADestroyWarnedOf()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxTraffic)
+
+} // namespace tst_proxmoxtraffic
+
 #include "tst_proxmoxtraffic.moc"

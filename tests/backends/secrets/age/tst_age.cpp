@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_age {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -198,4 +200,7 @@ void TestAge::readsKeyFiles()
 }
 
 QTEST_GUILESS_MAIN(TestAge)
+
+} // namespace tst_age
+
 #include "tst_age.moc"

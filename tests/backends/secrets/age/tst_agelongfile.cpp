@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_agelongfile {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -139,4 +141,7 @@ void TestAgeLongFile::refusesWhatIsDamaged()
 }
 
 QTEST_GUILESS_MAIN(TestAgeLongFile)
+
+} // namespace tst_agelongfile
+
 #include "tst_agelongfile.moc"

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+namespace tst_agetestkit {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -104,7 +106,7 @@ void TestAgeTestkit::behavesAsExpected()
 {
     const QString folder = kitFolder();
     if (!QFileInfo::exists(folder)) {
-        QSKIP("needs the vectors: ./dev conformance fetches them");
+        QSKIP("needs gitops/age-testkit below CASTELLO_SHARED, or ./dev conformance");
     }
     QFETCH(QString, path);
     if (path.isEmpty()) {
@@ -123,4 +125,7 @@ void TestAgeTestkit::behavesAsExpected()
 }
 
 QTEST_GUILESS_MAIN(TestAgeTestkit)
+
+} // namespace tst_agetestkit
+
 #include "tst_agetestkit.moc"

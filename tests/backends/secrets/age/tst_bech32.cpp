@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_bech32 {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -86,4 +88,7 @@ void TestBech32::anyChangedCharacterIsNoticed()
 }
 
 QTEST_GUILESS_MAIN(TestBech32)
+
+} // namespace tst_bech32
+
 #include "tst_bech32.moc"

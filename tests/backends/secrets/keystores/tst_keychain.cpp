@@ -7,6 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_keychain {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -54,7 +56,7 @@ void TestKeychain::runInASession(const char *function)
         {u"--"_s,
             u"bash"_s,
             u"-c"_s,
-            u"printf pw | gnome-keyring-daemon --unlock --components=secrets >/dev/null && exec \"$0\" \"$1\""_s,
+            u"printf pw | gnome-keyring-daemon --unlock --components=secrets >/dev/null && exec \"$0\" tst_keychain \"$1\""_s,
             QCoreApplication::applicationFilePath(),
             QString::fromLatin1(function)});
     QVERIFY(session.waitForFinished(200'000));
@@ -118,4 +120,7 @@ void TestKeychain::saysSoWithoutABus()
 }
 
 QTEST_GUILESS_MAIN(TestKeychain)
+
+} // namespace tst_keychain
+
 #include "tst_keychain.moc"

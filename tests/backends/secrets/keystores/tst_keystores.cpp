@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_keystores {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -193,4 +195,7 @@ void TestKeyStores::environmentIsReadOnly()
 }
 
 QTEST_GUILESS_MAIN(TestKeyStores)
+
+} // namespace tst_keystores
+
 #include "tst_keystores.moc"

@@ -12,6 +12,8 @@
 
 #include <openssl/pem.h>
 
+namespace tst_pki {
+
 using namespace castello;
 using namespace castello::openssl;
 using namespace Qt::StringLiterals;
@@ -249,4 +251,7 @@ void TestPki::opensslAgrees()
 }
 
 QTEST_GUILESS_MAIN(TestPki)
+
+} // namespace tst_pki
+
 #include "tst_pki.moc"

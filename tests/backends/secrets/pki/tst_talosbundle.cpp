@@ -13,6 +13,8 @@
 
 #include <openssl/pem.h>
 
+namespace tst_talosbundle {
+
 using namespace castello;
 using namespace castello::openssl;
 using namespace Qt::StringLiterals;
@@ -239,4 +241,7 @@ void TestTalosBundle::refusesTalosInvalidFile()
 }
 
 QTEST_GUILESS_MAIN(TestTalosBundle)
+
+} // namespace tst_talosbundle
+
 #include "tst_talosbundle.moc"

@@ -13,6 +13,8 @@
 #include <csignal>
 #include <sys/resource.h>
 
+namespace tst_bundlefile {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -169,4 +171,7 @@ void TestBundleFile::folderThatCannotBeMadeIsNamed()
 }
 
 QTEST_GUILESS_MAIN(TestBundleFile)
+
+} // namespace tst_bundlefile
+
 #include "tst_bundlefile.moc"

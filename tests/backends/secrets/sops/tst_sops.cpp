@@ -9,6 +9,8 @@
 #include <QTest>
 #include <QTimeZone>
 
+namespace tst_sops {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -381,4 +383,7 @@ void TestSops::refuses()
 }
 
 QTEST_GUILESS_MAIN(TestSops)
+
+} // namespace tst_sops
+
 #include "tst_sops.moc"

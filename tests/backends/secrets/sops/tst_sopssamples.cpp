@@ -10,6 +10,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+namespace tst_sopssamples {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -111,4 +113,7 @@ void TestSopsSamples::judgesAsSopsDoes()
 }
 
 QTEST_GUILESS_MAIN(TestSopsSamples)
+
+} // namespace tst_sopssamples
+
 #include "tst_sopssamples.moc"

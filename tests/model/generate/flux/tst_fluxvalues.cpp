@@ -15,6 +15,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_fluxvalues {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -158,4 +160,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestFluxValues)
+
+} // namespace tst_fluxvalues
+
 #include "tst_fluxvalues.moc"

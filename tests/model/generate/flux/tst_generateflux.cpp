@@ -18,6 +18,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_generateflux {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -532,4 +534,7 @@ void TestGenerateFlux::refuses()
 }
 
 QTEST_GUILESS_MAIN(TestGenerateFlux)
+
+} // namespace tst_generateflux
+
 #include "tst_generateflux.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_manifestfolder {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -78,4 +80,7 @@ void TestManifestFolder::reads()
 }
 
 QTEST_GUILESS_MAIN(TestManifestFolder)
+
+} // namespace tst_manifestfolder
+
 #include "tst_manifestfolder.moc"

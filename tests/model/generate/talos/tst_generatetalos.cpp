@@ -14,6 +14,8 @@
 
 #include <QTest>
 
+namespace tst_generatetalos {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -142,4 +144,7 @@ void TestGenerateTalos::refusesAnUnknownContract()
 }
 
 QTEST_GUILESS_MAIN(TestGenerateTalos)
+
+} // namespace tst_generatetalos
+
 #include "tst_generatetalos.moc"

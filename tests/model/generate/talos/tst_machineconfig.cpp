@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_machineconfig {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -437,4 +439,7 @@ void TestMachineConfig::refusesVersions()
 }
 
 QTEST_GUILESS_MAIN(TestMachineConfig)
+
+} // namespace tst_machineconfig
+
 #include "tst_machineconfig.moc"

@@ -11,6 +11,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_schematic {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 using castello::test::CastleBuilder;
@@ -171,4 +173,7 @@ void TestSchematic::namesFiles()
 }
 
 QTEST_GUILESS_MAIN(TestSchematic)
+
+} // namespace tst_schematic
+
 #include "tst_schematic.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_talosconfig {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -70,4 +72,7 @@ void TestTalosconfig::kubeconfigNamesTheAdministrator()
 }
 
 QTEST_GUILESS_MAIN(TestTalosconfig)
+
+} // namespace tst_talosconfig
+
 #include "tst_talosconfig.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_taloscontract {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -48,4 +50,7 @@ void TestTalosContract::isUnderstoodByLaterReleases()
 }
 
 QTEST_GUILESS_MAIN(TestTalosContract)
+
+} // namespace tst_taloscontract
+
 #include "tst_taloscontract.moc"

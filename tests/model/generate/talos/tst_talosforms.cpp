@@ -11,6 +11,8 @@
 #include <QDir>
 #include <QTest>
 
+namespace tst_talosforms {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -218,4 +220,7 @@ void TestTalosForms::takesTheOldEncryptionSecret()
 }
 
 QTEST_GUILESS_MAIN(TestTalosForms)
+
+} // namespace tst_talosforms
+
 #include "tst_talosforms.moc"

@@ -9,6 +9,8 @@
 #include <QDir>
 #include <QTest>
 
+namespace tst_talospatch {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -175,4 +177,7 @@ void TestTalosPatch::tellsWhatItSets()
 }
 
 QTEST_GUILESS_MAIN(TestTalosPatch)
+
+} // namespace tst_talospatch
+
 #include "tst_talospatch.moc"

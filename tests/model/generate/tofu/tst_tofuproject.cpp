@@ -18,6 +18,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_tofuproject {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -220,4 +222,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestTofuProject)
+
+} // namespace tst_tofuproject
+
 #include "tst_tofuproject.moc"

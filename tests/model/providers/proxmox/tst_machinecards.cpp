@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_machinecards {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -66,4 +68,7 @@ void TestMachineCards::matches()
 }
 
 QTEST_GUILESS_MAIN(TestMachineCards)
+
+} // namespace tst_machinecards
+
 #include "tst_machinecards.moc"

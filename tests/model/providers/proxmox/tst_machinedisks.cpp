@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_machinedisks {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -90,4 +92,7 @@ void TestMachineDisks::matches()
 }
 
 QTEST_GUILESS_MAIN(TestMachineDisks)
+
+} // namespace tst_machinedisks
+
 #include "tst_machinedisks.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_newprovider {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -126,4 +128,7 @@ void TestImporting::namesCredentials()
 }
 
 QTEST_GUILESS_MAIN(TestImporting)
+
+} // namespace tst_newprovider
+
 #include "tst_newprovider.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_processortype {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -52,4 +54,7 @@ void TestProcessorType::leavesFlagsToWhoSetThem()
 }
 
 QTEST_GUILESS_MAIN(TestProcessorType)
+
+} // namespace tst_processortype
+
 #include "tst_processortype.moc"

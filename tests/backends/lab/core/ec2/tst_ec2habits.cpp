@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_ec2habits {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace castello::test;
@@ -284,4 +286,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestEc2Habits)
+
+} // namespace tst_ec2habits
+
 #include "tst_ec2habits.moc"

@@ -6,6 +6,8 @@
 #include <QRandomGenerator>
 #include <QTest>
 
+namespace tst_ec2life {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace castello::test;
@@ -126,4 +128,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestEc2Life)
+
+} // namespace tst_ec2life
+
 #include "tst_ec2life.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_awsanswers {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace Qt::StringLiterals;
@@ -116,4 +118,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsAnswers)
+
+} // namespace tst_awsanswers
+
 #include "tst_awsanswers.moc"

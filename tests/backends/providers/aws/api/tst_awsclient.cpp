@@ -17,6 +17,8 @@
 #include <QTest>
 #include <QTimeZone>
 
+namespace tst_awsclient {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace castello::test;
@@ -431,4 +433,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsClient)
+
+} // namespace tst_awsclient
+
 #include "tst_awsclient.moc"

@@ -12,6 +12,8 @@
 #include <QTest>
 #include <QTimeZone>
 
+namespace tst_awskeys {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace castello::test;
@@ -228,4 +230,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsKeys)
+
+} // namespace tst_awskeys
+
 #include "tst_awskeys.moc"

@@ -17,6 +17,8 @@
 #include <QTest>
 #include <QTimeZone>
 
+namespace tst_awsrecordings {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace castello::test;
@@ -376,4 +378,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsRecordings)
+
+} // namespace tst_awsrecordings
+
 #include "tst_awsrecordings.moc"

@@ -11,6 +11,8 @@
 #include <QTimeZone>
 #include <QUrl>
 
+namespace tst_awssignature {
+
 using namespace castello;
 using namespace castello::aws;
 using namespace Qt::StringLiterals;
@@ -134,4 +136,7 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestAwsSignature)
+
+} // namespace tst_awssignature
+
 #include "tst_awssignature.moc"

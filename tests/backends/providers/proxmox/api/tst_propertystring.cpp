@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_propertystring {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -85,4 +87,7 @@ void TestPropertyString::diskSizes()
 }
 
 QTEST_GUILESS_MAIN(TestPropertyString)
+
+} // namespace tst_propertystring
+
 #include "tst_propertystring.moc"

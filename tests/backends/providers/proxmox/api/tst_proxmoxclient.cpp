@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_proxmoxclient {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -40,7 +42,6 @@ private Q_SLOTS:
 };
 
 using Call = std::function<Result<void>(const ProxmoxClient &, std::stop_token)>;
-Q_DECLARE_METATYPE(Call)
 
 template <class T>
 static Result<void> outcome(Async<T> task)
@@ -464,4 +465,7 @@ void TestProxmoxClient::refusesTokens()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxClient)
+
+} // namespace tst_proxmoxclient
+
 #include "tst_proxmoxclient.moc"

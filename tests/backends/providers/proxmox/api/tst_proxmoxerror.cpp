@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_proxmoxerror {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -211,4 +213,7 @@ void TestProxmoxError::knowsWhoCameTooLate()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxError)
+
+} // namespace tst_proxmoxerror
+
 #include "tst_proxmoxerror.moc"

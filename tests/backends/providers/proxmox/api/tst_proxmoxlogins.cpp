@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_proxmoxlogins {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -335,4 +337,7 @@ void TestProxmoxLogins::cancels()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxLogins)
+
+} // namespace tst_proxmoxlogins
+
 #include "tst_proxmoxlogins.moc"

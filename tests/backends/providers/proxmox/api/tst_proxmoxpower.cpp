@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_proxmoxpower {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -118,4 +120,7 @@ void TestProxmoxPower::canBeCancelled()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxPower)
+
+} // namespace tst_proxmoxpower
+
 #include "tst_proxmoxpower.moc"

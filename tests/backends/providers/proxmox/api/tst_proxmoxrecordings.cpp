@@ -14,6 +14,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_proxmoxrecordings {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -32,7 +34,6 @@ private Q_SLOTS:
 };
 
 using Call = std::function<Result<void>(const ProxmoxClient &)>;
-Q_DECLARE_METATYPE(Call)
 
 static QJsonDocument recording(const QString &path)
 {
@@ -221,4 +222,7 @@ void TestProxmoxRecordings::explainsEveryError()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxRecordings)
+
+} // namespace tst_proxmoxrecordings
+
 #include "tst_proxmoxrecordings.moc"

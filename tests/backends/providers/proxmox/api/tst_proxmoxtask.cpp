@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_proxmoxtask {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -246,4 +248,7 @@ void TestProxmoxTask::cancels()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxTask)
+
+} // namespace tst_proxmoxtask
+
 #include "tst_proxmoxtask.moc"

@@ -3,8 +3,11 @@
 #include "backends/providers/proxmox/api/proxmoxclient.h"
 #include "tests/backends/providers/proxmox/api/proxmoxfake.h"
 #include "tests/support/await.h"
+#include "tests/support/timeouts.h"
 
 #include <QTest>
+
+namespace tst_proxmoxvmreads {
 
 using namespace castello;
 using namespace castello::test;
@@ -191,4 +194,7 @@ void TestProxmoxVmReads::keepsToFourRequests()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxVmReads)
+
+} // namespace tst_proxmoxvmreads
+
 #include "tst_proxmoxvmreads.moc"

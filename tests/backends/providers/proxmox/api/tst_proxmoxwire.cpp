@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <vector>
 
+namespace tst_proxmoxwire {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -137,4 +139,7 @@ void TestProxmoxWire::whoWaitsCanBeCancelled()
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxWire)
+
+} // namespace tst_proxmoxwire
+
 #include "tst_proxmoxwire.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_requestencoding {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -171,8 +173,6 @@ Call aboutHost(Ask ask, const QStringList &rest, const lab::Parameters &query = 
 
 } // namespace
 
-Q_DECLARE_METATYPE(Call)
-
 void TestRequestEncoding::addCalls()
 {
     QTest::addColumn<Call>("call");
@@ -318,4 +318,7 @@ void TestRequestEncoding::aPasswordArrives()
 }
 
 QTEST_GUILESS_MAIN(TestRequestEncoding)
+
+} // namespace tst_requestencoding
+
 #include "tst_requestencoding.moc"

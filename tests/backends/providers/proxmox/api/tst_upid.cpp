@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_upid {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -72,4 +74,7 @@ void TestUpid::refuses()
 }
 
 QTEST_GUILESS_MAIN(TestUpid)
+
+} // namespace tst_upid
+
 #include "tst_upid.moc"

@@ -9,6 +9,8 @@
 
 #include <ranges>
 
+namespace tst_vmwire {
+
 using namespace castello;
 using namespace Qt::StringLiterals;
 
@@ -384,4 +386,7 @@ void TestVmWire::findsTheAddress()
 }
 
 QTEST_GUILESS_MAIN(TestVmWire)
+
+} // namespace tst_vmwire
+
 #include "tst_vmwire.moc"

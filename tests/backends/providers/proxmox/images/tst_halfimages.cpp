@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_halfimages {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -76,4 +78,7 @@ void TestHalfImages::nobodyStartsFromAHalf()
 }
 
 QTEST_GUILESS_MAIN(TestHalfImages)
+
+} // namespace tst_halfimages
+
 #include "tst_halfimages.moc"

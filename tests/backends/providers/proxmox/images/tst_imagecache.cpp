@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_imagecache {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -119,4 +121,7 @@ void TestImageCache::oneThatIsGoneIsNoError()
 }
 
 QTEST_GUILESS_MAIN(TestImageCache)
+
+} // namespace tst_imagecache
+
 #include "tst_imagecache.moc"

@@ -13,6 +13,8 @@
 
 #include <algorithm>
 
+namespace tst_imagesteps {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -330,4 +332,7 @@ void TestImageSteps::whatTheCastleSaysGoes()
 }
 
 QTEST_GUILESS_MAIN(TestImageSteps)
+
+} // namespace tst_imagesteps
+
 #include "tst_imagesteps.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_grants {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -195,4 +197,7 @@ void TestGrants::aTokenThatDoesOtherWorkIsLeftAlone()
 }
 
 QTEST_GUILESS_MAIN(TestGrants)
+
+} // namespace tst_grants
+
 #include "tst_grants.moc"

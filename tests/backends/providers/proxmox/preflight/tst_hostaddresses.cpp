@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_hostaddresses {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -69,4 +71,7 @@ void TestHostAddresses::machinesLeaveThemAlone()
 }
 
 QTEST_GUILESS_MAIN(TestHostAddresses)
+
+} // namespace tst_hostaddresses
+
 #include "tst_hostaddresses.moc"

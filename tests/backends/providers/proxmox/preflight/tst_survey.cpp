@@ -14,6 +14,8 @@
 
 #include <QTest>
 
+namespace tst_survey {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -275,4 +277,7 @@ void TestSurvey::slowAnswersAreNoWrongClock()
 }
 
 QTEST_GUILESS_MAIN(TestSurvey)
+
+} // namespace tst_survey
+
 #include "tst_survey.moc"

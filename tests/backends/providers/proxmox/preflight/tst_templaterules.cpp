@@ -9,6 +9,8 @@
 
 #include <functional>
 
+namespace tst_templaterules {
+
 using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
@@ -69,7 +71,6 @@ QList<Diagnostic> judged(const Castle &castle, const ProviderView &view)
 } // namespace
 
 using Spoil = std::function<void(ProviderView &, Castle &)>;
-Q_DECLARE_METATYPE(Spoil)
 
 class TestTemplateRules : public QObject
 {
@@ -209,4 +210,7 @@ void TestTemplateRules::findsWhatIsWrong()
 }
 
 QTEST_GUILESS_MAIN(TestTemplateRules)
+
+} // namespace tst_templaterules
+
 #include "tst_templaterules.moc"
