@@ -26,7 +26,7 @@ if(NOT LINUX) # the rest keeps off the user's own settings by XDG variables
     return()
 endif()
 castello_add_python_test(runner/tst_runner DEPENDS tests_lab)
-castello_add_python_test(runner/tst_repeatable DEPENDS tests_engine)
+castello_add_python_test(runner/tst_repeatable DEPENDS tests_engine tests_proxmox)
 add_subdirectory(app)
 add_subdirectory(acceptance)
 add_subdirectory(released)

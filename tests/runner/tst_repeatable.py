@@ -8,13 +8,13 @@ import tempfile
 import unittest
 from pathlib import Path
 
-PROGRAM = Path(os.environ["CASTELLO_BINARY_DIR"], "bin", "tests_engine")
+BIN = Path(os.environ["CASTELLO_BINARY_DIR"], "bin")
 
 
 class Repeatable(unittest.TestCase):
     def trace(self, arguments, variables):
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        run = subprocess.run([PROGRAM, *arguments], capture_output=True, text=True, env={**os.environ, "CASTELLO_TRACE": folder, **variables})
+        run = subprocess.run(arguments, capture_output=True, text=True, env={**os.environ, "CASTELLO_TRACE": folder, **variables})
         self.assertEqual(run.returncode, 0, run.stdout)
         return next(Path(folder).iterdir()).read_text().splitlines()
 
@@ -25,10 +25,13 @@ class Repeatable(unittest.TestCase):
             self.assertEqual(one, other, f"call {number}")
 
     def test_a_deploy_that_is_killed_and_resumed(self):
-        self.assert_repeatable("tst_killpoints", "survives:death after a call", CASTELLO_MOMENT="start-vm")
+        self.assert_repeatable(BIN / "tests_engine", "tst_killpoints", "survives:death after a call", CASTELLO_MOMENT="start-vm")
+
+    def test_retries_and_leases(self):
+        self.assert_repeatable(BIN / "tests_proxmox", "tst_interleavings", CASTELLO_INTERLEAVINGS="40")
 
     def test_the_health_monitor(self):
-        self.assert_repeatable("tst_healthwatch", "bearsWithABusyProviderAndDoesNotInsistOnARefusingOne")
+        self.assert_repeatable(BIN / "tests_engine", "tst_healthwatch", "bearsWithABusyProviderAndDoesNotInsistOnARefusingOne")
 
 
 if __name__ == "__main__":

@@ -21,7 +21,8 @@ constexpr Backoff kPause {4s, 60s, 2.0};
 std::chrono::milliseconds pauseAfter(int attempt, const Step &step)
 {
     const std::chrono::milliseconds pause = kPause.after(attempt);
-    return pause + pause * (qHash(step.id, size_t(attempt)) % 1000) / 1000;
+    // The attempt is not qHash's seed: with a seed other than zero, the hash differs per process.
+    return pause + pause * (qHash(step.id.repeated(attempt + 1)) % 1000) / 1000;
 }
 
 bool makesOrDestroys(const Step &step)

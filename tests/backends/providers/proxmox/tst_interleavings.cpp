@@ -317,6 +317,7 @@ private:
         site->filesFolder = m_folder;
         site->stateFolder = m_folder + u"/journal"_s;
         site->clock = std::make_shared<VirtualClock>(m_bench.scheduler);
+        site->time = [clock = site->clock] { return clock->now(); };
         site->providers.insert(u"home"_s,
             proxmoxOver(std::make_shared<const LabTransport>(m_wire), site->castle, site->clock));
         return site;
