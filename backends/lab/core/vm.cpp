@@ -60,9 +60,9 @@ PropertyString Vm::drive(const QString &key) const
     return PropertyString::parse(config.value(key));
 }
 
-QSet<QString> Vm::volumes() const
+std::set<QString> Vm::volumes() const
 {
-    QSet<QString> volumes;
+    std::set<QString> volumes;
     for (const Config &named : {config, pending}) {
         for (const auto &[key, value] : named.asKeyValueRange()) {
             if (isDriveKey(key)) {

@@ -8,9 +8,10 @@
 
 #include <QByteArray>
 #include <QMap>
-#include <QSet>
 #include <QString>
 #include <QStringList>
+
+#include <set>
 
 namespace castello::lab {
 
@@ -59,7 +60,7 @@ struct Vm
     [[nodiscard]] QString cloudInitDrive() const;
     [[nodiscard]] PropertyString drive(const QString &key) const;
     /// Ids of the volumes that the config names, unused ones too.
-    [[nodiscard]] QSet<QString> volumes() const;
+    [[nodiscard]] std::set<QString> volumes() const;
     [[nodiscard]] qint64 memoryBytes() const;
     [[nodiscard]] int coreCount() const;
     /// Whether Proxmox is to talk to an agent in its guest.

@@ -117,7 +117,7 @@ bool World::may(const Identity &who, const QString &path, const QString &privile
 
 QStringList World::volumesOf(const Vm &vm, Disks which) const
 {
-    const QSet<QString> named = vm.volumes();
+    const std::set<QString> named = vm.volumes();
     const QMap<QString, Storage> own = hosts.value(vm.host).storages;
     QStringList volumes;
     for (const QMap<QString, Storage> *storages : {&own, &sharedStorages}) {
@@ -148,7 +148,7 @@ void World::removeVm(int vmid, Disks which)
         }
     }
     for (Pool &pool : pools) {
-        pool.vmids.remove(vmid);
+        pool.vmids.erase(vmid);
     }
     ha.remove(vmid);
     vms.erase(vm);

@@ -16,6 +16,8 @@
 #include <QJsonArray>
 #include <QRandomGenerator>
 
+#include <set>
+
 namespace castello::lab {
 
 /// How long things take, in virtual time.
@@ -69,7 +71,7 @@ struct Host
 struct Pool
 {
     QString comment;
-    QSet<int> vmids;
+    std::set<int> vmids;
 };
 
 /// The whole simulated data centre below its API: hosts, storages, VMs, tasks, locks and rights on

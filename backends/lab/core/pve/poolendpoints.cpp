@@ -93,7 +93,7 @@ void putPool(ApiCall &call)
     }
     for (const QString &vmid : vmids) {
         if (removes) {
-            pool->vmids.remove(vmid.toInt());
+            pool->vmids.erase(vmid.toInt());
         } else {
             pool->vmids.insert(vmid.toInt());
         }
@@ -109,10 +109,10 @@ void deletePool(ApiCall &call)
     if (pool == call.world->pools.constEnd()) {
         call.respond(
             errorResponse(500, u"delete pool failed: pool '%1' does not exist"_s.arg(name)));
-    } else if (!pool->vmids.isEmpty()) {
+    } else if (!pool->vmids.empty()) {
         call.respond(errorResponse(500,
             u"delete pool failed: pool '%1' is not empty (contains VM %2)"_s.arg(name).arg(
-                *std::ranges::min_element(pool->vmids))));
+                *pool->vmids.begin())));
     } else {
         call.world->pools.erase(pool);
         call.respond(dataResponse({}));

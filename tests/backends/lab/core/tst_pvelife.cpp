@@ -56,7 +56,7 @@ void TestPveLife::livesAndLeavesNothing()
     QCOMPARE(bench.outcome(bench.call("DELETE", "/nodes/pve1/qemu/420?purge=1")), u"OK"_s);
     QVERIFY(bench.world.vms.empty());
     QVERIFY(bench.world.hosts[u"pve1"_s].storages[u"vmdata"_s].volumes.isEmpty());
-    QVERIFY(bench.world.pools[u"tazlab"_s].vmids.isEmpty());
+    QVERIFY(bench.world.pools[u"tazlab"_s].vmids.empty());
 }
 
 void TestPveLife::joinsThePoolLast()
