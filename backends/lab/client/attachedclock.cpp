@@ -60,6 +60,7 @@ public:
 
 private:
     static constexpr milliseconds kIdleCheck = 2ms;
+    static constexpr int kChecksPerReport = 50;
     /// Limits how far time jumps if the client is woken early, for example by Ctrl+C.
     static constexpr milliseconds kLongestSkip = 10s;
 
@@ -69,11 +70,12 @@ private:
     }
 
     /// Reports at the second check in a row: at the first, a coroutine may be about to resume.
+    /// The report is repeated, because it expires if another client stays busy.
     void checkIdleness()
     {
         if (m_sleepers.empty() || PendingWork::exists()) {
             m_idleChecks = 0;
-        } else if (++m_idleChecks == 2) {
+        } else if (++m_idleChecks % kChecksPerReport == 2) {
             reportIdleFor(
                 std::min(kLongestSkip, ceil<milliseconds>(m_sleepers.begin()->first - now())));
         }

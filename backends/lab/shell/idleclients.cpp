@@ -27,8 +27,7 @@ std::chrono::milliseconds IdleClients::skip()
     const auto time = states.empty() ? 0ms : std::ranges::min(states, {}, &State::idleFor).idleFor;
     if (time > 0ms) {
         elapse(time);
-        // A copy, because a listener that finds its connection closed detaches its client.
-        for (const auto clients = m_clients; const State &state : std::views::values(clients)) {
+        for (const State &state : states) {
             state.listener(time);
         }
     }

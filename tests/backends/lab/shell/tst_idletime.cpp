@@ -109,6 +109,23 @@ private Q_SLOTS:
         QTRY_VERIFY(sleep.isReady());
     }
 
+    void skippingResumesAfterTheIdleReportHasExpired()
+    {
+        constexpr double kSpeed = 100; // the sleep would take over two minutes without skipping
+        const QTemporaryDir folder;
+        const QString socket = folder.filePath(u"lab.sock"_s);
+        lab::LabShell shell(kSpeed);
+        lab::ControlSocket control(shell);
+        QVERIFY(shell.start() && control.listen(socket));
+        auto busy = std::make_unique<AttachedClock>(socket, kSpeed, IdleTime::Wait);
+        const AttachedClock clock(socket, kSpeed, IdleTime::Skip);
+        const auto began = shell.universe().scheduler.now();
+        const auto sleep = clock.sleepFor(4h, {});
+        QTRY_VERIFY(shell.universe().scheduler.now() > began + 1min);
+        busy.reset();
+        QTRY_VERIFY(sleep.isReady());
+    }
+
     void sleepsAndCancelsWithoutALab()
     {
         const QTemporaryDir folder;
