@@ -4,9 +4,14 @@
 
 #include "backends/lab/core/scheduler.h"
 
+#include <QList>
+
 #include <optional>
 
 namespace castello::lab {
+
+/// The times at which a controller acts although nothing else has changed (controllerschedule.h).
+using Timers = QList<Scheduler::Time>;
 
 /// A condition that takes effect only after it has held for a while, and falls at once: how a
 /// service that needs something else comes up.
@@ -29,6 +34,11 @@ public:
         return m_isOn;
     }
     [[nodiscard]] bool isOn() const { return m_isOn; }
+    /// When it takes effect if the condition continues to hold.
+    [[nodiscard]] Scheduler::Time dueAt() const
+    {
+        return m_heldSince ? *m_heldSince + m_delay : Scheduler::Time::max();
+    }
 
 private:
     std::chrono::milliseconds m_delay;

@@ -207,26 +207,7 @@ void GuestPark::settle()
     for (const auto &cluster : m_clusters) {
         if (cluster->isServing) {
             cluster->kubernetes.tick(now(), mishaps);
-            cluster->workloads.tick(cluster->objects, cluster->kubernetes, mishaps, now());
-            QList<LabelledMachine> labelled;
-            for (const auto &[vmid, machine] : m_machines) {
-                const auto &config = machine->disk().config;
-                if (config && config->identity == cluster->identity
-                    && cluster->kubernetes.findNode(machine->hostname())) {
-                    labelled.append({machine->hostname(), config->labels});
-                }
-            }
-            cluster->flux.house = closedHouse.transform([](const auto &servers) {
-                QStringList hosts;
-                for (const QString &url : servers.keys()) {
-                    hosts.append(QUrl(url).host());
-                }
-                return hosts;
-            });
-            cluster->flux.isGitAway = mishaps.hits(Mishap::GitAway);
-            cluster->flux.tick(cluster->objects, git, now(), labelled);
-            cluster->certificates.tick(cluster->objects, letsEncrypt, now(), mishaps);
-            settleStorage(*cluster);
+            tickControllers(*cluster);
             cluster->events.tick(cluster->objects, cluster->kubernetes, now());
         }
     }
@@ -243,20 +224,57 @@ bool GuestPark::isIsolated(const TalosMachine &machine) const
         && mishaps.hits(Mishap::IsolatedHost, machine.hardware().host);
 }
 
-void GuestPark::settleStorage(TalosCluster &cluster)
+ControllerInputs GuestPark::inputsOf(const TalosCluster &cluster) const
 {
-    QStringList running;
+    ControllerInputs inputs;
+    inputs.objectsVersion = cluster.objects.resourceVersion();
+    inputs.kubernetesVersion = cluster.kubernetes.resourceVersion();
+    inputs.claims = cluster.kubernetes.claims();
+    inputs.mishaps = mishaps;
     for (const auto &[vmid, machine] : m_machines) {
-        if (machine->stage() == TalosMachine::Stage::Running
-            && machine->disk().config->identity == cluster.identity) {
-            running.append(machine->hostname());
+        const auto &config = machine->disk().config;
+        if (!config || config->identity != cluster.identity) {
+            continue;
+        }
+        if (cluster.kubernetes.findNode(machine->hostname())) {
+            inputs.labelled.append({machine->hostname(), config->labels});
+        }
+        if (machine->stage() == TalosMachine::Stage::Running) {
+            inputs.running.append(machine->hostname());
         }
     }
-    bindClaims(cluster.objects, cluster.kubernetes, now());
-    cluster.volumes.tick({cluster.objects, cluster.kubernetes, backups, mishaps, now()}, running);
-    cluster.backups.tick(
-        {cluster.objects, cluster.kubernetes, backups, mishaps, now()}, cluster.volumes);
-    keepLonghornReplicas(cluster.objects, cluster.kubernetes, cluster.volumes, mishaps, now());
+    inputs.reachableHosts = closedHouse.transform([](const auto &servers) {
+        QStringList hosts;
+        for (const QString &url : servers.keys()) {
+            hosts.append(QUrl(url).host());
+        }
+        return hosts;
+    });
+    return inputs;
+}
+
+void GuestPark::tickControllers(TalosCluster &cluster)
+{
+    const ControllerInputs inputs = inputsOf(cluster);
+    if (!cluster.schedule.isDue(inputs, now()) && skipsIdleControllers) {
+        cluster.volumes.skipTick(now());
+        cluster.backups.skipTick(now());
+        return;
+    }
+    ObjectStore &objects = cluster.objects;
+    cluster.workloads.tick(objects, cluster.kubernetes, mishaps, now());
+    cluster.flux.house = inputs.reachableHosts;
+    cluster.flux.isGitAway = mishaps.hits(Mishap::GitAway);
+    cluster.flux.tick(objects, git, now(), inputs.labelled);
+    cluster.certificates.tick(objects, letsEncrypt, now(), mishaps);
+    bindClaims(objects, cluster.kubernetes, now());
+    const StorageWorld storage {objects, cluster.kubernetes, backups, mishaps, now()};
+    cluster.volumes.tick(storage, inputs.running);
+    cluster.backups.tick(storage, cluster.volumes);
+    keepLonghornReplicas(objects, cluster.kubernetes, cluster.volumes, mishaps, now());
+    cluster.schedule.setTimers(cluster.workloads.timers() + cluster.flux.timers()
+            + cluster.certificates.timers() + cluster.volumes.timers() + cluster.backups.timers(),
+        now());
 }
 
 void GuestPark::settleClusters()

@@ -36,6 +36,8 @@ public:
     bool hasTimeServers = true;
     QList<GuestTrouble> troubles; ///< of one part the first counts
     Mishaps mishaps;
+    /// Only affects the CPU time. tst_idlecontrollers turns it off to check that.
+    bool skipsIdleControllers = true;
     /// When set, all that machines reach: registries, by the URL of their API.
     std::optional<QMap<QString, HouseRegistry>> closedHouse;
     /// What clusters read their repositories from; null = no Git server is reached.
@@ -96,7 +98,8 @@ private:
     void settle();
     void tickLater();
     void settleClusters();
-    void settleStorage(TalosCluster &cluster);
+    [[nodiscard]] ControllerInputs inputsOf(const TalosCluster &cluster) const;
+    void tickControllers(TalosCluster &cluster);
     void finishInstallations();
     void finishResets();
     void revertFailedBoots();

@@ -81,6 +81,7 @@ struct Pod : PodTemplate
 struct BoundClaim
 {
     QString attachedTo; ///< the machine that has its volume; may be empty
+    friend bool operator==(const BoundClaim &, const BoundClaim &) = default;
 };
 
 /// What a cluster's etcd holds for Kubernetes: its nodes and pods.
@@ -110,6 +111,7 @@ public:
     {
         m_claims = std::move(claims);
     }
+    [[nodiscard]] const auto &claims() const { return m_claims; }
     /// The machines of the pods that have it.
     [[nodiscard]] QStringList usersOf(const QString &claim) const;
     /// Whether its volumes are where it is.

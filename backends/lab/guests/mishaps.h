@@ -38,6 +38,7 @@ public:
     void add(Mishap mishap, const QString &subject = {}) { m_subjects[mishap].append(subject); }
     void end(Mishap mishap, const QString &subject) { m_subjects[mishap].removeOne(subject); }
     [[nodiscard]] bool hits(Mishap mishap, const QString &name = {}) const;
+    friend bool operator==(const Mishaps &, const Mishaps &) = default;
 
 private:
     QMap<Mishap, QStringList> m_subjects;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/lab/guests/config/machineconfig.h"
+#include "backends/lab/guests/controllerschedule.h"
 #include "backends/lab/guests/etcdcluster.h"
 #include "backends/lab/guests/flux/certmanager.h"
 #include "backends/lab/guests/flux/fluxcontrollers.h"
@@ -29,6 +30,7 @@ struct TalosCluster
     EventRecorder events {};
     LonghornVolumes volumes {};
     LonghornBackups backups {};
+    ControllerSchedule schedule {};
 };
 
 } // namespace castello::lab

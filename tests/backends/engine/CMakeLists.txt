@@ -4,7 +4,7 @@ castello_add_test_program(tests_engine)
 # The whole of a castle's life in virtual time.
 castello_add_library(castello_test_stage)
 target_sources(castello_test_stage PRIVATE guestmachine.cpp guestnetwork.cpp guestwire.cpp stage.cpp)
-target_link_libraries(castello_test_stage PUBLIC castello_engine castello_lab_shell)
+target_link_libraries(castello_test_stage PUBLIC castello_engine castello_lab_shell castello_test_places)
 castello_add_library(castello_test_castlestage)
 target_sources(castello_test_castlestage PRIVATE castlestage.cpp)
 target_link_libraries(castello_test_castlestage PUBLIC castello_test_stage castello_aws castello_proxmox)
@@ -19,6 +19,7 @@ castello_add_test(flux/tst_fluxupkeep LINK castello_test_castlestage PROPERTIES 
 castello_add_test(health/tst_healthwatch LINK castello_test_castlestage PROPERTIES COST 20)
 castello_add_test(health/tst_logreader LINK castello_test_castlestage)
 castello_add_test(health/tst_operations LINK castello_test_castlestage)
+castello_add_test(tst_idlecontrollers LINK castello_test_castlestage)
 castello_add_test(tst_incidents LINK castello_test_castlestage)
 castello_add_test(tst_killpoints LINK castello_test_castlestage
     SHARDS 8 SWEEP survives PROPERTIES COST 30 TIMEOUT 7200) # every moment, in ./dev soak

@@ -5,7 +5,6 @@
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/guests/flux/fluxrelease.h"
 #include "backends/secrets/age/agekeys.h"
-#include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/plan/ownership.h"
@@ -13,6 +12,7 @@
 #include "tests/backends/engine/guestnetwork.h"
 #include "tests/support/factorytransport.h"
 #include "tests/support/files.h"
+#include "tests/support/testsecrets.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -29,18 +29,10 @@ namespace {
 constexpr lab::Scheduler::Time kBeginning {std::chrono::milliseconds {1'795'368'000'000}};
 const QUuid kCastleId(u"0b5c1c7e-6f7a-4f0e-9d65-3a1f2b9c8d7e"_s);
 
-/// Making them takes a second, most of it for one long key.
-struct OperatorsSecrets
+const Secret &operatorIdentity()
 {
-    Secret identity;
-    SecretsBundle bundle;
-};
-
-const OperatorsSecrets &operatorsSecrets()
-{
-    static const OperatorsSecrets made {AgeIdentity::create().value().toText(),
-        createSecretsBundle(QDateTime::currentDateTimeUtc().addSecs(-3600)).value()};
-    return made;
+    static const Secret identity = AgeIdentity::create().value().toText();
+    return identity;
 }
 
 class HastyClock : public VirtualClock
@@ -96,21 +88,20 @@ Stage::Stage(Castle wanted)
 {
     castle.id = kCastleId;
     castle.gitops = {};
-    const OperatorsSecrets &secrets = operatorsSecrets();
-    m_keys->entries.insert(kOperatorIdentityName, secrets.identity);
+    m_keys->entries.insert(kOperatorIdentityName, operatorIdentity());
     const auto keep = [&](const QString &name, const SecretsBundle &bundle) {
         const QString path = m_folder.filePath(u"infrastructure/"_s + name);
         QDir().mkpath(QFileInfo(path).path());
         const auto written = createBundleFile(path,
             bundle,
-            {AgeIdentity::parse(secrets.identity).value().recipient()},
+            {AgeIdentity::parse(operatorIdentity()).value().recipient()},
             QDateTime::currentDateTimeUtc());
         Q_ASSERT(written);
     };
-    keep(SecretsSettings().bundle, secrets.bundle);
+    static const SecretsBundle secrets = testSecrets();
+    keep(SecretsSettings().bundle, secrets);
     for (const QString &key : cloudsOf(castle)) {
-        static const SecretsBundle replicas
-            = createSecretsBundle(QDateTime::currentDateTimeUtc().addSecs(-3600)).value();
+        static const SecretsBundle replicas = testSecrets(u"cloud"_s);
         keep(castleAt(castle, key).secrets.bundle, replicas);
     }
 }

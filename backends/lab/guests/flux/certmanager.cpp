@@ -195,6 +195,15 @@ void CertManager::settle(ObjectStore &objects,
             now));
 }
 
+Timers CertManager::timers() const
+{
+    Timers timers;
+    for (const Order &order : m_orders) {
+        timers << order.answered.dueAt() << order.next;
+    }
+    return timers;
+}
+
 void CertManager::tick(
     ObjectStore &objects, LetsEncrypt &authority, Scheduler::Time now, const Mishaps &mishaps)
 {

@@ -20,6 +20,7 @@ public:
         LetsEncrypt &authority,
         Scheduler::Time now,
         const Mishaps &mishaps = {});
+    [[nodiscard]] Timers timers() const;
 
 private:
     struct Order

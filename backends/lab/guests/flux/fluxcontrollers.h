@@ -45,6 +45,11 @@ public:
         placeLonghornDisks(objects, machines, now);
     }
 
+    [[nodiscard]] Timers timers() const
+    {
+        return m_sources.timers() + m_kustomizations.timers() + m_releases.timers();
+    }
+
 private:
     SourceController m_sources;
     KustomizeController m_kustomizations;

@@ -92,6 +92,15 @@ void HelmController::uninstall(
             now));
 }
 
+Timers HelmController::timers() const
+{
+    Timers timers;
+    for (const Install &install : m_installs) {
+        timers << install.done.dueAt() << install.uninstalled.dueAt();
+    }
+    return timers;
+}
+
 void HelmController::tick(ObjectStore &objects, Scheduler::Time now)
 {
     for (const QJsonObject &release :

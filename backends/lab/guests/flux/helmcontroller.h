@@ -16,6 +16,7 @@ class HelmController
 {
 public:
     void tick(ObjectStore &objects, Scheduler::Time now);
+    [[nodiscard]] Timers timers() const;
 
 private:
     struct Install

@@ -156,19 +156,22 @@ Condition KustomizeController::reconcile(ObjectStore &objects,
     }
     const qint64 generation = kustomization["metadata"_L1]["generation"_L1].toInteger();
     if (run.revision != revision || run.generation != generation) {
-        run = {run.request, revision, generation, false, now, now, run.applied};
+        run = {run.request, revision, generation, false, {}, now, run.applied};
     }
     if (const QString missing = missingDependency(objects, kustomization, revision);
         !missing.isEmpty()) {
-        run.started = now;
+        run.lateAt = {};
         return {u"Ready"_s,
             u"False"_s,
             u"DependencyNotReady"_s,
             u"dependency '%1' is not ready"_s.arg(missing)};
     }
-    if (!run.isApplied && now >= run.next) {
+    const bool isAttemptDue = !run.isApplied && now >= run.next;
+    if (isAttemptDue || run.lateAt == Scheduler::Time()) {
+        run.lateAt = now + minutesOf(spec["timeout"_L1].toString()) + 1ms;
+    }
+    if (isAttemptDue) {
         run.next = now + kRetry;
-        run.started = now;
         const QString folder = QDir::cleanPath(spec["path"_L1].toString());
         auto made
             = objectsOfFolder(filesOf(git, (*source)["spec"_L1]["url"_L1].toString(), revision),
@@ -211,7 +214,7 @@ Condition KustomizeController::reconcile(ObjectStore &objects,
     }
     const QString sick = spec["wait"_L1].toBool() ? ailing(objects, run.applied) : QString();
     if (!sick.isEmpty()) {
-        const bool isLate = now - run.started > minutesOf(spec["timeout"_L1].toString());
+        const bool isLate = now >= run.lateAt;
         return isLate ? Condition {u"Ready"_s,
                             u"False"_s,
                             u"HealthCheckFailed"_s,
@@ -223,6 +226,15 @@ Condition KustomizeController::reconcile(ObjectStore &objects,
     }
     return {
         u"Ready"_s, u"True"_s, u"ReconciliationSucceeded"_s, u"Applied revision: "_s + revision};
+}
+
+Timers KustomizeController::timers() const
+{
+    Timers timers;
+    for (const Run &run : m_runs) {
+        timers << run.next << run.lateAt;
+    }
+    return timers;
 }
 
 void KustomizeController::tick(ObjectStore &objects, const GitSource *git, Scheduler::Time now)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/lab/guests/delayed.h"
 #include "backends/lab/guests/flux/gitsource.h"
 #include "backends/lab/guests/objects/conditions.h"
 #include "backends/lab/guests/objects/objectstore.h"
@@ -16,6 +17,7 @@ class KustomizeController
 {
 public:
     void tick(ObjectStore &objects, const GitSource *git, Scheduler::Time now);
+    [[nodiscard]] Timers timers() const;
 
 private:
     /// What was last made of a Kustomization.
@@ -25,7 +27,8 @@ private:
         QString revision {};
         qint64 generation = 0;
         bool isApplied = false;
-        Scheduler::Time started {};
+        /// When its health checks fail; not set while it waits for a dependency.
+        Scheduler::Time lateAt {};
         Scheduler::Time next {}; ///< when it is tried again after it failed
         QList<ObjectKey> applied {};
     };

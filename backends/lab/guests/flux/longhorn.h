@@ -20,6 +20,7 @@ struct LabelledMachine
 {
     QString name;
     QMap<QString, QString> labels; ///< of its Kubernetes node
+    friend bool operator==(const LabelledMachine &, const LabelledMachine &) = default;
 };
 
 /// Longhorn makes itself a disk on each machine that is new to it, or only on those with its label

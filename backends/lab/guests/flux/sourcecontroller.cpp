@@ -38,6 +38,15 @@ QString missingKey(const ObjectStore &objects, const QJsonObject &repository)
 
 } // namespace
 
+Timers SourceController::timers() const
+{
+    Timers timers;
+    for (const Look &look : m_looks) {
+        timers << look.next;
+    }
+    return timers;
+}
+
 void SourceController::tick(ObjectStore &objects,
     const GitSource *git,
     const std::optional<QStringList> &house,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/lab/guests/delayed.h"
 #include "backends/lab/guests/flux/gitsource.h"
 #include "backends/lab/guests/objects/objectstore.h"
 
@@ -17,6 +18,7 @@ public:
         const GitSource *git,
         const std::optional<QStringList> &house,
         Scheduler::Time now);
+    [[nodiscard]] Timers timers() const;
 
 private:
     struct Look

@@ -58,6 +58,15 @@ PodTemplate templateOf(const QJsonObject &deployment)
 
 } // namespace
 
+Timers WorkloadControllers::timers() const
+{
+    Timers timers;
+    for (const Rollout &rollout : m_rollouts) {
+        timers << rollout.running.dueAt();
+    }
+    return timers;
+}
+
 void WorkloadControllers::tick(ObjectStore &objects,
     KubernetesCluster &kubernetes,
     const Mishaps &mishaps,

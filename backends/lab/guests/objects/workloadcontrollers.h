@@ -18,6 +18,7 @@ public:
         KubernetesCluster &kubernetes,
         const Mishaps &mishaps,
         Scheduler::Time now);
+    [[nodiscard]] Timers timers() const;
 
 private:
     struct Rollout

@@ -271,10 +271,19 @@ void LonghornBackups::upload(const StorageWorld &world,
     }
 }
 
+Timers LonghornBackups::timers() const
+{
+    const Scheduler::Time nextMinute = std::chrono::floor<std::chrono::minutes>(m_last) + 1min;
+    return {m_readAt + kStage,
+        m_readAt + kPollInterval,
+        m_uploads.isEmpty() ? nextMinute : m_last + 1ms};
+}
+
 void LonghornBackups::tick(const StorageWorld &world, const LonghornVolumes &volumes)
 {
     const QJsonObject *found = world.objects.find(longhornKey(u"BackupTarget"_s, u"default"_s));
     if (found == nullptr) {
+        m_last = world.now;
         return;
     }
     const QJsonObject target = *found;

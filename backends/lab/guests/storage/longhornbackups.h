@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/lab/guests/delayed.h"
 #include "backends/lab/guests/storage/longhornvolumes.h"
 
 namespace castello::lab {
@@ -13,6 +14,9 @@ class LonghornBackups
 {
 public:
     void tick(const StorageWorld &world, const LonghornVolumes &volumes);
+    /// Replaces a tick at which no object would change.
+    void skipTick(Scheduler::Time now) { m_last = now; }
+    [[nodiscard]] Timers timers() const;
 
 private:
     struct Upload

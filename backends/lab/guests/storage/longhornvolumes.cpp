@@ -157,6 +157,21 @@ const VolumeData *LonghornVolumes::ofClaim(const QString &claim) const
     return found == m_volumes.cend() ? nullptr : &*found;
 }
 
+void LonghornVolumes::skipTick(Scheduler::Time now)
+{
+    m_last = now;
+    for (VolumeData &data : m_volumes) {
+        writeOn(data, now);
+    }
+}
+
+Timers LonghornVolumes::timers() const
+{
+    const bool isRestoring = std::ranges::any_of(m_volumes,
+        [](const VolumeData &data) { return data.bytesToRestore > 0 && !data.hasRestoreFailed; });
+    return isRestoring ? Timers {m_last + 1ms} : Timers();
+}
+
 void LonghornVolumes::tick(const StorageWorld &world, const QStringList &running)
 {
     ObjectStore &objects = world.objects;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/lab/guests/delayed.h"
 #include "backends/lab/guests/kubernetescluster.h"
 #include "backends/lab/guests/objects/objectstore.h"
 
@@ -65,6 +66,9 @@ class LonghornVolumes
 public:
     /// `running`: the machines that run, whatever Kubernetes knows of them.
     void tick(const StorageWorld &world, const QStringList &running);
+    /// Replaces a tick at which no object would change. Pods still write to their volumes.
+    void skipTick(Scheduler::Time now);
+    [[nodiscard]] Timers timers() const;
 
     /// By name.
     [[nodiscard]] const QMap<QString, VolumeData> &all() const { return m_volumes; }

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/secrets/pki/talosbundle.h"
 #include "guestlab.h"
 #include "model/castle/castlereader.h"
 #include "model/generate/talos/machineconfig.h"
@@ -8,6 +7,7 @@
 #include "tests/support/files.h"
 #include "tests/support/places.h"
 #include "tests/support/shared.h"
+#include "tests/support/testsecrets.h"
 
 #include <QFile>
 #include <QTest>
@@ -61,23 +61,22 @@ void TestLabMachineConfig::takesWhatTheGeneratorMakes()
     versions.contract = contract;
     versions.talos = contract + u".1"_s;
     versions.kubernetes = u"v1.32.0"_s; // the only one that all of them run
-    const auto secrets = createSecretsBundle(QDateTime::currentDateTimeUtc());
-    QVERIFY(secrets.has_value());
+    const SecretsBundle secrets = test::testSecrets();
     const QList<Machine> machines = machinesOf(*reading.castle);
     QCOMPARE(machines.size(), 6);
     for (const Machine &machine : machines) {
         const auto file = generateMachineConfig(
-            *reading.castle, machine, *TalosContract::find(contract), *secrets);
+            *reading.castle, machine, *TalosContract::find(contract), secrets);
         QVERIFY(file.has_value());
         const auto config = parseMachineConfig(file->content, versions.talos);
         QVERIFY2(config.has_value(), qPrintable(config.error_or(lab::CallError {}).message));
         const bool isControlPlane = machine.role == MachineRole::ControlPlane;
         QCOMPARE(config->isControlPlane, isControlPlane);
         QCOMPARE(config->hostname, machine.name);
-        QCOMPARE(config->identity.clusterId, secrets->clusterId);
-        QCOMPARE(config->identity.authority, secrets->os.certificate);
+        QCOMPARE(config->identity.clusterId, secrets.clusterId);
+        QCOMPARE(config->identity.authority, secrets.os.certificate);
         QCOMPARE(config->osAuthority.key.isEmpty(), !isControlPlane);
-        QCOMPARE(config->kubernetesAuthority.certificate, secrets->kubernetes.certificate);
+        QCOMPARE(config->kubernetesAuthority.certificate, secrets.kubernetes.certificate);
         QCOMPARE(config->vip.has_value(), isControlPlane);
         QCOMPARE(config->kubernetesVersion, versions.kubernetes);
         QCOMPARE(config->endpoint, u"https://192.168.1.150:6443"_s);

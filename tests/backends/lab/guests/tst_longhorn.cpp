@@ -3,13 +3,13 @@
 // Where Longhorn keeps data: what it does by itself, and what it makes of our files.
 #include "backends/lab/guests/config/machineconfig.h"
 #include "backends/lab/guests/flux/longhorn.h"
-#include "backends/secrets/pki/talosbundle.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/storagemachines.h"
 #include "model/generate/talos/machineconfig.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/support/castlebuilder.h"
+#include "tests/support/testsecrets.h"
 
 #include <QTest>
 
@@ -107,13 +107,12 @@ void TestLonghorn::keepsDataWhereTheCastleSays()
     plain.dataDisks.clear();
     plain.addresses = {{u"lan"_s, parsed<AddressRange>(u"192.168.1.190-192.168.1.199"_s)}};
     castle.groups.append(plain);
-    const auto secrets = createSecretsBundle(QDateTime::currentDateTimeUtc());
-    QVERIFY(secrets);
+    const SecretsBundle secrets = test::testSecrets();
 
     QList<lab::LabelledMachine> machines;
     for (const Machine &machine : machinesOf(castle)) {
         const auto file
-            = generateMachineConfig(castle, machine, *TalosContract::find(contract), *secrets);
+            = generateMachineConfig(castle, machine, *TalosContract::find(contract), secrets);
         QVERIFY2(file, file ? "" : qPrintable(file.error().toString()));
         const auto config = lab::parseMachineConfig(file->content, castle.versions.talos);
         QVERIFY(config);
