@@ -89,6 +89,6 @@ endfunction()
 # Ten thousand cases of each property, where one costs next to nothing; a sanitizer makes it cost.
 function(castello_many_cases name)
     if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT "RC_PARAMS=seed=20261122 max_success=10000")
+        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT CASTELLO_PROPERTY_CASES=10000)
     endif()
 endfunction()

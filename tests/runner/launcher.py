@@ -28,13 +28,18 @@ PASS_LINE = r"^PASS   : [\w:]+::(?!initTestCase|cleanupTestCase)\w+\(|(?:^|\.\.\
 FAIL_LINE = r"^FAIL!  : [\w:]+::(?!initTestCase|cleanupTestCase)(\w+)\(((?:[^()\n]|\([^()\n]*\))*)\)"
 # The variables that choose the cases of a randomised test. Other variables are never printed: they may hold secrets.
 CASE_VARIABLES = r"RC_PARAMS|CASTELLO_(ALL_FAULTS|ALL_MOMENTS|FAULT|FIRST_SEED|INTERLEAVINGS?|MOMENT|SEED|TEST_SPEED)"
+# This test function checks what the other functions of its shard have done, so it cannot run alone.
+COVERAGE_CHECK = "somethingHappened"
 
 
 def repeat_command(preset: str, name: str, output: str) -> str:
     """The command that runs the first failed function and row again, with the same seeds."""
-    words = ["./dev", "test", *([] if preset == "dev" else [preset]), name.partition(".")[0]]
-    if failure := re.search(FAIL_LINE, output, re.MULTILINE):
-        words.append(":".join(filter(None, failure.groups())))
+    words = ["./dev", "test", *([] if preset == "dev" else [preset])]
+    failure = re.search(FAIL_LINE, output, re.MULTILINE)
+    if failure and failure[1] != COVERAGE_CHECK:
+        words += [name.partition(".")[0], ":".join(filter(None, failure.groups()))]
+    else:
+        words += ["-R", f"^{name}$"] if failure else [name.partition(".")[0]]
     variables = [f"{key}={shlex.quote(value)}" for key, value in sorted(os.environ.items()) if re.fullmatch(CASE_VARIABLES, key)]
     return " ".join([*variables, shlex.join(words)])
 

@@ -65,6 +65,11 @@ class Runner(unittest.TestCase):
         self.launch("sh", "-c", script, name="tst_sweep.3", CASTELLO_SEED="7", CASTELLO_PASSPHRASE="secret")
         self.assertIn("\n  CASTELLO_SEED=7 ./dev test tst_sweep 'survives:a lost (late) answer'\n", self.summary().stdout)
 
+    def test_a_failed_coverage_check_repeats_its_whole_shard(self):
+        script = "echo 'FAIL!  : tst_sweep::TestSweep::somethingHappened() returned FALSE'; exit 1"
+        self.launch("sh", "-c", script, name="tst_sweep.3")
+        self.assertIn("\n  ./dev test -R '^tst_sweep.3$'\n", self.summary().stdout)
+
     def test_a_test_that_is_named_gets_its_arguments_and_no_shard(self):
         run = self.launch("sh", "-c", 'echo "$0|$1|$CASTELLO_SHARD"', CASTELLO_TEST_ARGUMENTS="f:a row\n-v2", CASTELLO_SHARD="1/4")
         self.assertEqual(run.stdout, "f:a row|-v2|\n")

@@ -23,7 +23,8 @@ template <class Property>
 [[nodiscard]] bool holds(const std::string &description, Property &&property)
 {
     if (!qEnvironmentVariableIsSet("RC_PARAMS")) {
-        qputenv("RC_PARAMS", QByteArrayLiteral("seed=20261122 max_success=200"));
+        const QByteArray cases = qgetenv("CASTELLO_PROPERTY_CASES"); // see castello_many_cases
+        qputenv("RC_PARAMS", "seed=20261122 max_success=" + (cases.isEmpty() ? "200" : cases));
     }
     return rc::check(description, std::forward<Property>(property));
 }
