@@ -25,6 +25,7 @@ castello_add_test_command(tst_selftest DEPENDS castello COMMAND $<TARGET_FILE:ca
 if(NOT LINUX) # the rest keeps off the user's own settings by XDG variables
     return()
 endif()
+castello_add_python_test(gates/tst_tidy)
 castello_add_python_test(runner/tst_runner DEPENDS tests_lab)
 castello_add_python_test(runner/tst_repeatable DEPENDS tests_engine tests_proxmox)
 add_subdirectory(app)

@@ -11,13 +11,17 @@ import re
 import subprocess
 import sys
 import tempfile
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from tidycache import Lines, TidyCache
+
 MOST_FILES = 40
 DAY = 24 * 60 * 60
-
-Lines = dict[str, list[tuple[int, int]]]
+# -H lists the included files on standard error, each after as many dots as it is deep.
+TIDY = ["clang-tidy", "--quiet", "--extra-arg=-stdlib=libc++", "--extra-arg=-fexperimental-library", "--extra-arg=-H"]
+INCLUDED_FILE = re.compile(r"^\.+ (.*)\n", re.MULTILINE)
 
 
 def git(*arguments: str) -> str:
@@ -48,26 +52,38 @@ def commands_by_source() -> dict[str, dict[str, str]]:
     return {entry["file"].removeprefix(f"{Path.cwd()}/"): entry for entry in reversed(json.loads(text))}
 
 
+def findings_of(entry: dict[str, str], lines: Lines, cache: TidyCache, started: float) -> str:
+    """Runs clang-tidy on these lines of one source and its headers, or on all lines if none are given."""
+    wanted = [{"name": name, "lines": ranges} for name, ranges in lines.items() if name.endswith(".h") or entry["file"].endswith(name)]
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "compile_commands.json").write_text(json.dumps([entry]))
+        run = subprocess.run([*TIDY, f"--line-filter={json.dumps(wanted)}", "-p", folder, entry["file"]], capture_output=True, text=True)
+    if run.returncode != 0:
+        return run.stdout or INCLUDED_FILE.sub("", run.stderr) or f"clang-tidy ended with {run.returncode} on {entry['file']}"
+    included = [str(Path(entry["directory"], name)) for name in INCLUDED_FILE.findall(run.stderr)]
+    cache.remember_pass(entry["command"], [entry["file"], ".clang-tidy", __file__, *included], started)
+    return ""
+
+
 def main() -> int:
+    started = time.time()
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--all", action="store_true")
     parser.add_argument("--jobs", type=int, default=2)
+    parser.add_argument("--cache", type=Path, required=True, help="folder that remembers the sources without findings")
     options = parser.parse_args()
     commands = commands_by_source()
-    tidy = ["clang-tidy", "--quiet", "--extra-arg=-stdlib=libc++", "--extra-arg=-fexperimental-library"]
     if options.all:
-        sources = [name for name in git("ls-files", "*.cpp").splitlines() if name in commands]
+        lines, sources = {}, [name for name in git("ls-files", "*.cpp").splitlines() if name in commands]
     else:
         lines = changed_lines()
         sources = [name for name in newest_first(lines) if name in commands][:MOST_FILES]
-        wanted = [{"name": name, "lines": ranges} for name, ranges in lines.items() if name in sources or name.endswith(".h")]
-        tidy.append("--line-filter=" + json.dumps(wanted))
-
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(options.jobs) as pool:
-        Path(folder, "compile_commands.json").write_text(json.dumps([commands[name] for name in sources]))
-        runs = pool.map(lambda name: subprocess.run([*tidy, "-p", folder, name], capture_output=True, text=True), sources)
-        findings = [run.stdout or run.stderr for run in runs if run.returncode != 0]
-    print(*findings, f"clang-tidy: findings in {len(findings)} of {len(sources)} files", sep="\n")
+    version = subprocess.run(["clang-tidy", "--version"], check=True, stdout=subprocess.PIPE, text=True).stdout
+    cache = TidyCache(options.cache / "-".join([*re.findall(r"version (\S+)", version), "all" if options.all else "changed"]), lines)
+    due = [commands[name] for name in sources if not cache.has_passed(commands[name]["command"])]
+    with ThreadPoolExecutor(options.jobs) as pool:
+        findings = [text for text in pool.map(lambda entry: findings_of(entry, lines, cache, started), due) if text]
+    print(*findings, f"clang-tidy: findings in {len(findings)} of {len(sources)} files, {len(sources) - len(due)} from the cache", sep="\n")
     return 1 if findings else 0
 
 
