@@ -247,12 +247,14 @@ void TestReleasedFiles::aVmIsOurs()
 void TestReleasedFiles::commandsAreTaken_data()
 {
     QTest::addColumn<QString>("usage");
-    const QDir folder(released(u"help"_s));
-    for (const QString &name : folder.entryList({u"*.txt"_s})) {
-        const QString usage
-            = QString::fromUtf8(contentOf(folder.filePath(name))).section(u'\n', 0, 0);
-        if (usage.startsWith("castello "_L1)) {
-            QTest::newRow(qPrintable(name)) << usage.sliced(9);
+    for (const QString &release : {u"f583555"_s, u"1b89464"_s}) {
+        const QDir folder(test::sourcePath(u"tests/data/released/%1/help"_s.arg(release)));
+        for (const QString &name : folder.entryList({u"*.txt"_s})) {
+            const QString usage
+                = QString::fromUtf8(contentOf(folder.filePath(name))).section(u'\n', 0, 0);
+            if (usage.startsWith("castello "_L1)) {
+                QTest::newRow(qPrintable(release + u'/' + name)) << usage.sliced(9);
+            }
         }
     }
 }
@@ -264,8 +266,9 @@ void TestReleasedFiles::commandsAreTaken()
         {u"STORE"_s, u"environment"_s},
         {u"ROLE"_s, u"os:reader"_s},
         {u"NUMBER"_s, u"24"_s},
+        {u"tofu"_s, u"tofu"_s},
         {u"lab"_s, u"lab"_s}};
-    static const QRegularExpression option(uR"(\[--([a-z]+)(?: ([^\]]+))?\])"_s);
+    static const QRegularExpression option(uR"(\[--([a-z][a-z-]*)(?: ([^\]]+))?\])"_s);
     QStringList options;
     for (const QRegularExpressionMatch &match : option.globalMatch(usage)) {
         options.append(u"--"_s + match.captured(1));
@@ -276,13 +279,18 @@ void TestReleasedFiles::commandsAreTaken()
     QStringList words = QString(usage).remove(option).split(u' ', Qt::SkipEmptyParts);
     const QStringList all = words;
     words.removeIf([](const QString &word) { return word.startsWith(u'['); }); // may be left out
-    const QStringList command = words.filter(QRegularExpression(uR"(\A[a-z-]+\z)"_s));
+    const QStringList command = words.filter(QRegularExpression(uR"(\A[a-z][a-z-]*\z)"_s));
+    if (usage.contains(u"[--to NAME]")) { // it was never optional
+        words << u"--to=cloud"_s;
+    }
+    const auto isPositional = [](const QString &word) { return !word.startsWith(u"--"); };
     for (const QStringList &line : {words, words + options, all + options}) {
         const auto arguments = cli::parseArguments(line);
         QVERIFY2(arguments, arguments ? "" : qPrintable(arguments.error().message));
         QCOMPARE(arguments->command, command.join(u' '));
         QCOMPARE(arguments->positional.size(),
-            (line == all + options ? all : words).size() - command.size());
+            std::ranges::count_if(line == all + options ? all : words, isPositional)
+                - command.size());
     }
 }
 
