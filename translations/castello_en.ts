@@ -786,6 +786,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>These machines and their disks are permanently deleted; of the volumes only backups stay.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>&amp;Accept the loss of this data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accept the loss of data above first</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Crypto</name>
@@ -4795,6 +4803,18 @@ Click to add it, or drag it onto the canvas.</source>
         <source>a region that this release does not know</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a secrets bundle whose real path is outside the castle&apos;s repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a key store entry for backups or alerts that is named for another purpose</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>text that is not a valid branch name</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -5794,6 +5814,26 @@ After: %2</source>
         <source>Renew the OpenTofu project of %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Wait for a stable control plane on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the volume replicas before %1 restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move the volume replicas off %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Register the disks of %1 with Longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove %1 from Longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::StepAttempts</name>
@@ -6238,10 +6278,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6309,10 +6345,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6322,10 +6354,6 @@ After: %2</source>
     </message>
     <message>
         <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -6414,10 +6442,6 @@ After: %2</source>
     </message>
     <message>
         <source>%1 is protected: this plan is refused until metadata.protected is false</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 machines that may hold data are removed in one run, and Longhorn keeps %2 replicas: a volume with all of them there is lost. Remove fewer at a time, and wait until Longhorn has rebuilt</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7784,10 +7808,6 @@ After: %2</source>
             <numerusform>reads %1; has %n certificate of the last cluster</numerusform>
             <numerusform>reads %1; has %n certificates of the last cluster</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>is not in Git: somebody took it out</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>is ready</source>
@@ -14515,6 +14535,395 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>The applications of %1 may be away. To give up the move, “castello deploy FILE” lets them run again.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1 leads out of %2, directly or through a symbolic link, so Castello does not use it. Keep the file in that folder. If you did not write this castle, do not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn also rebuilds the replicas of detached volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>new backups are labelled with the castle&apos;s id, so that a restore does not take those of another castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the cluster is lost, so is everything written since %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the cluster is lost, so is all data of this volume.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No recurring backup job includes this volume.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the volume to the job group “default”. To exclude it on purpose, give it the label %1=enabled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>At least two scheduled backups have failed or did not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the backup target has free space, then run “castello backup FILE”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The PVC has a backup, but no entry in the list of volumes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run “castello upkeep FILE”, or deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the cluster is lost, the next deploy starts this PVC empty.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The HA manager could not start the VM and no longer tries.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“castello events FILE” shows why the start failed. Fix that, set the VM&apos;s HA state to disabled, and deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VM is paused, by a user or after an error of its storage.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that its storage has free space, then resume the VM at its provider.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not serve the Kubernetes API.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between. Detach a disk that was added by hand first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository does not list these Kustomizations of the castle, so the deploy does not apply them: %1. If Longhorn or Cilium is installed, it keeps running without updates. Add them to the cluster&apos;s folder again, or remove the components from the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its VM exists without a machine config; it is stopped and changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it carries our tag, but its description lacks our line; “castello adopt” writes it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No changes to the cluster; a deploy would only update the list of volumes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the data of %1 is only on %2, for which no VM was found. If that VM is lost, restore the volume with “castello restore FILE %1” or delete its PVC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the data of %1 is only on %2; it is copied to another machine first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 loses its last replica with %2. It cannot be copied, because that machine does not answer, no other machine has a Longhorn disk, or the volume is strict-local</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn could not be asked which volumes have replicas on these machines. The deploy asks again, and stops before it would destroy a volume&apos;s last replica</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was strict-local. It is restored with the data locality best-effort, because Longhorn cannot restore it onto a given machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the listed backups were written to %1, but the castle names %2. The restore fails unless they were copied there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 uses the backing image %2, which Castello does not back up. The volume can be restored only after that image exists in the new cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the last backup is refused: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 with VLAN %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the network %1 is on %2, the castle says %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the disks are on %1, the castle says %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the pool is %1, the castle says %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>existing VMs keep the old value (%1): %2. Change them in Proxmox; only new VMs get the castle&apos;s value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the unused disk %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>all snapshots of the VM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name of a Git branch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write a name without spaces and without “..”, such as main.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key store entries such as “%1” are reserved for backups and alerts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store the token under another name. If you did not write this castle, do not trust it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name of a provider or network cannot contain slashes or control characters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write a name such as home or lan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn sends backups to %1, but the castle names %2. Deploy the castle first, or set components.backups.target back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this deploy would destroy the last replica of %1, so nothing was done. Keep the machines that hold the data, or add --allow-data-loss to accept the loss</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the state of etcd on %1 is not known, so etcd may still have quorum; nothing was done. Check that this computer reaches port 50000 there. If a machine is lost for good, destroy its VM and run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane has etcd data. The newest snapshot, %1, is older than every machine and may belong to a destroyed cluster. To use it anyway, name it with --from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 no longer reports the state of etcd, so nothing was wiped; run this again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets in %1 may belong to another castle, so they are not encrypted for the operators of this one. If they are this castle&apos;s, run “castello status FILE” while its cluster runs, or change the recipients with sops. If you did not write this castle, do not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Too few control planes are running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This backup may come from another cluster that uses the same backup target.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The new volume has the data locality best-effort instead of strict-local.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) has the option Protection, so it cannot be destroyed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>if it is meant to go, turn Protection off in the VM&apos;s options on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 exists, but the token cannot see it. It may be %2, with its address and its data. If so, %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to run with the current config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Timed out waiting for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the control plane on %1 is not stable, so no other control plane is changed. If a patch caused this, correct or remove it and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is stable</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every control plane is lost, but %1 still belongs to the old cluster and may hold its data. This computer has no etcd snapshot of that cluster. If you have one, run “castello recover FILE --from SNAPSHOT”. Otherwise copy the data that you need from the workers&apos; disks, then destroy the castle and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to report whether it belongs to an earlier cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux did not apply the Kustomization %1, because nothing in %2 of the workloads repository lists it. Check that a kustomization.yaml there includes the castle&apos;s files and that they still define it, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn uses the new disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to use the disks of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn no longer lists it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stays listed, because a volume has no other available replica</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn to remove %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn did not rebuild the replicas of %1 on other machines in time, so %2 was not stopped. Check “castello health FILE”, make sure that the other machines are uncordoned and have free space, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no volume is waiting for a rebuild</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn finds no disk for more replicas of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>each volume has a replica on another machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot be asked while the Kubernetes API is down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has no Longhorn disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn does not release %1, because these volumes have no other healthy replica, or one on a missing machine: %2. Attach them so that they are rebuilt, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the cluster does not answer, so the list stays as it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no volume has a backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the backup target has backups of PVCs that are not in %1, and that start empty: %2. “castello backups FILE” lists them, and “castello restore FILE PVC BACKUP” restores one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a PVC with a Longhorn volume. Name one of these: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no backup target. Set components.backups.target and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes API of %1 does not answer, so no backup was made. “castello health FILE” shows why</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is saved, but not in Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is reserved for backups or alerts and was not sent to %2; name another entry. If you did not write this castle, do not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stores an uploaded file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a lock of Proxmox, held by a task that %1</source>
+        <comment>%1: shuts VM 420 down</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the file %1 is read-only; make it writable and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another program is changing %1; wait until it has finished and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no previous run on %2. Omit --previous to read the current log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>continue although the volumes that the plan names lose their last replica</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>back up all volumes now, or the PVC NAMESPACE/NAME, and wait for the result</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>(may be of another cluster)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backed up %1 as %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its backups go to a folder of their own, %1. On NFS or SMB, create that folder before you deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The workers still cache objects that are newer than the snapshot. After the deploy, restart them one at a time:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the role of %1 cannot change while it is deployed. Write the old role again, and add a new group with the other role</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the VMID is outside the range %1-%2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Secret %1 keeps its present values: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Secret %1 gets new values from the castle and the key store</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -15020,6 +15429,10 @@ Stopping; what runs is brought to a safe point. Press again to end at once.
     </message>
     <message>
         <source>No longer part of the castle; delete them if you do not need them: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the output is incomplete, because it could not be written: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

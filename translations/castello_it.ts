@@ -788,6 +788,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>These machines and their disks are permanently deleted; of the volumes only backups stay.</source>
         <translation>Queste macchine e i loro dischi vengono eliminati per sempre; dei volumi restano solo i backup.</translation>
     </message>
+    <message>
+        <source>&amp;Accept the loss of this data</source>
+        <translation>&amp;Accetto la perdita di questi dati</translation>
+    </message>
+    <message>
+        <source>Accept the loss of data above first</source>
+        <translation>Prima accetta la perdita dei dati qui sopra</translation>
+    </message>
 </context>
 <context>
     <name>castello::Crypto</name>
@@ -4801,6 +4809,18 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>a region that this release does not know</source>
         <translation>una regione che questa versione non conosce</translation>
     </message>
+    <message>
+        <source>a secrets bundle whose real path is outside the castle&apos;s repository</source>
+        <translation>un bundle dei segreti il cui percorso reale è fuori dal repository del castello</translation>
+    </message>
+    <message>
+        <source>a key store entry for backups or alerts that is named for another purpose</source>
+        <translation>una voce dell’archivio delle chiavi per backup o avvisi indicata per un altro scopo</translation>
+    </message>
+    <message>
+        <source>text that is not a valid branch name</source>
+        <translation>un testo che non è un nome di branch valido</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -5801,6 +5821,26 @@ Dopo: %2</translation>
         <source>Renew the OpenTofu project of %1</source>
         <translation>Aggiornare il progetto OpenTofu di %1</translation>
     </message>
+    <message>
+        <source>Wait for a stable control plane on %1</source>
+        <translation>Attendere che il control plane su %1 sia stabile</translation>
+    </message>
+    <message>
+        <source>Check the volume replicas before %1 restarts</source>
+        <translation>Controllare le repliche dei volumi prima del riavvio di %1</translation>
+    </message>
+    <message>
+        <source>Move the volume replicas off %1</source>
+        <translation>Spostare le repliche dei volumi da %1</translation>
+    </message>
+    <message>
+        <source>Register the disks of %1 with Longhorn</source>
+        <translation>Registrare i dischi di %1 in Longhorn</translation>
+    </message>
+    <message>
+        <source>Remove %1 from Longhorn</source>
+        <translation>Rimuovere %1 da Longhorn</translation>
+    </message>
 </context>
 <context>
     <name>castello::StepAttempts</name>
@@ -6245,10 +6285,6 @@ Dopo: %2</translation>
         <translation>%1 è a %2 secondo la sua VM e a %3 nel castello, e non risponde a nessuno dei due; controlla che sia in funzione, poi esegui di nuovo il deploy</translation>
     </message>
     <message>
-        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between</source>
-        <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificane o aggiungine uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo</translation>
-    </message>
-    <message>
         <source>%1 would have to be made anew, and it is the only control plane: the cluster would be lost. Deploy a second control plane first, or destroy the castle and deploy it again</source>
         <translation>%1 andrebbe ricreato ed è l’unico control plane: il cluster andrebbe perso. Esegui prima il deploy di un secondo control plane, o distruggi il castello e rifallo</translation>
     </message>
@@ -6316,10 +6352,6 @@ Dopo: %2</translation>
         <translation>il castello non ha più Longhorn: viene disinstallato, e ciò che contiene è perso: %1</translation>
     </message>
     <message>
-        <source>somebody took these parts of the castle out of the workloads repository: %1. Longhorn and Cilium run on without them, and nobody looks after them; put back there what the castle is to have</source>
-        <translation>qualcuno ha tolto dal repository dei workload queste parti del castello: %1. Longhorn e Cilium continuano a funzionare senza, e nessuno se ne occupa; rimetti lì ciò che il castello deve avere</translation>
-    </message>
-    <message>
         <source>somebody changed these files of the workloads repository where the castle would change them too; they stay as they are: %1</source>
         <translation>qualcuno ha modificato questi file del repository dei workload proprio dove li cambierebbe il castello; restano come sono: %1</translation>
     </message>
@@ -6330,10 +6362,6 @@ Dopo: %2</translation>
     <message>
         <source>another VM of its name could not be read, and may be the same machine; see that its host answers</source>
         <translation>un&apos;altra VM con lo stesso nome non è leggibile, e potrebbe essere la stessa macchina; verifica che il suo host risponda</translation>
-    </message>
-    <message>
-        <source>it carries our tag, but its description does not end with our line; “castello adopt” writes it again</source>
-        <translation>porta il nostro tag, ma la sua descrizione non termina con la nostra riga; “castello adopt” la riscrive</translation>
     </message>
     <message>
         <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
@@ -6422,10 +6450,6 @@ Dopo: %2</translation>
     <message>
         <source>%1 is protected: this plan is refused until metadata.protected is false</source>
         <translation>%1 è protetto: questo piano viene rifiutato finché metadata.protected non è false</translation>
-    </message>
-    <message>
-        <source>%1 machines that may hold data are removed in one run, and Longhorn keeps %2 replicas: a volume with all of them there is lost. Remove fewer at a time, and wait until Longhorn has rebuilt</source>
-        <translation>in una sola esecuzione vengono rimosse %1 macchine che possono contenere dati, e Longhorn tiene %2 repliche: un volume che le ha tutte lì è perso. Rimuovine meno alla volta e attendi il rebuild di Longhorn</translation>
     </message>
     <message>
         <source>%1 does not answer, so it goes without being drained</source>
@@ -7800,10 +7824,6 @@ Dopo: %2</translation>
             <numerusform>legge %1; ha %n certificato dell&apos;ultimo cluster</numerusform>
             <numerusform>legge %1; ha %n certificati dell&apos;ultimo cluster</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>is not in Git: somebody took it out</source>
-        <translation>non è in Git: qualcuno l’ha tolto</translation>
     </message>
     <message>
         <source>is ready</source>
@@ -14532,6 +14552,395 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>The applications of %1 may be away. To give up the move, “castello deploy FILE” lets them run again.</source>
         <translation>Le applicazioni di %1 potrebbero non rispondere. Per rinunciare allo spostamento, “castello deploy FILE” le fa ripartire.</translation>
     </message>
+    <message>
+        <source>%1 leads out of %2, directly or through a symbolic link, so Castello does not use it. Keep the file in that folder. If you did not write this castle, do not trust it</source>
+        <translation>%1 porta fuori da %2, direttamente o tramite un link simbolico, quindi Castello non lo usa. Tieni il file in quella cartella. Se non hai scritto tu questo castello, non fidarti</translation>
+    </message>
+    <message>
+        <source>Longhorn also rebuilds the replicas of detached volumes</source>
+        <translation>Longhorn ricostruisce anche le repliche dei volumi non collegati</translation>
+    </message>
+    <message>
+        <source>new backups are labelled with the castle&apos;s id, so that a restore does not take those of another castle</source>
+        <translation>i nuovi backup hanno come label l’id del castello, così un ripristino non usa quelli di un altro castello</translation>
+    </message>
+    <message>
+        <source>If the cluster is lost, so is everything written since %1.</source>
+        <translation>Se il cluster va perso, si perde tutto ciò che è stato scritto dal %1.</translation>
+    </message>
+    <message>
+        <source>If the cluster is lost, so is all data of this volume.</source>
+        <translation>Se il cluster va perso, si perdono tutti i dati di questo volume.</translation>
+    </message>
+    <message>
+        <source>No recurring backup job includes this volume.</source>
+        <translation>Nessun job di backup ricorrente include questo volume.</translation>
+    </message>
+    <message>
+        <source>Add the volume to the job group “default”. To exclude it on purpose, give it the label %1=enabled.</source>
+        <translation>Aggiungi il volume al gruppo di job “default”. Per escluderlo di proposito, assegnagli la label %1=enabled.</translation>
+    </message>
+    <message>
+        <source>At least two scheduled backups have failed or did not run.</source>
+        <translation>Almeno due backup pianificati sono falliti o non sono stati eseguiti.</translation>
+    </message>
+    <message>
+        <source>Check that the backup target has free space, then run “castello backup FILE”.</source>
+        <translation>Controlla che la destinazione dei backup abbia spazio libero, poi esegui “castello backup FILE”.</translation>
+    </message>
+    <message>
+        <source>The PVC has a backup, but no entry in the list of volumes.</source>
+        <translation>Il PVC ha un backup, ma non compare nell’elenco dei volumi.</translation>
+    </message>
+    <message>
+        <source>Run “castello upkeep FILE”, or deploy.</source>
+        <translation>Esegui “castello upkeep FILE” oppure un deploy.</translation>
+    </message>
+    <message>
+        <source>If the cluster is lost, the next deploy starts this PVC empty.</source>
+        <translation>Se il cluster va perso, il prossimo deploy crea questo PVC vuoto.</translation>
+    </message>
+    <message>
+        <source>The HA manager could not start the VM and no longer tries.</source>
+        <translation>Il gestore HA non è riuscito ad avviare la VM e ha smesso di provare.</translation>
+    </message>
+    <message>
+        <source>“castello events FILE” shows why the start failed. Fix that, set the VM&apos;s HA state to disabled, and deploy.</source>
+        <translation>“castello events FILE” mostra perché l’avvio è fallito. Risolvi il problema, imposta lo stato HA della VM su disabled ed esegui il deploy.</translation>
+    </message>
+    <message>
+        <source>The VM is paused, by a user or after an error of its storage.</source>
+        <translation>La VM è in pausa, per scelta di un utente o dopo un errore dello storage.</translation>
+    </message>
+    <message>
+        <source>Check that its storage has free space, then resume the VM at its provider.</source>
+        <translation>Controlla che lo storage abbia spazio libero, poi riprendi la VM dal suo provider.</translation>
+    </message>
+    <message>
+        <source>%1 does not serve the Kubernetes API.</source>
+        <translation>%1 non serve l’API di Kubernetes.</translation>
+    </message>
+    <message>
+        <source>it cannot be told which data disk of %1 is which after this change; change or add one at a time, each with a size of its own, and deploy in between. Detach a disk that was added by hand first</source>
+        <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificane o aggiungine uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo. Scollega prima i dischi aggiunti a mano</translation>
+    </message>
+    <message>
+        <source>the workloads repository does not list these Kustomizations of the castle, so the deploy does not apply them: %1. If Longhorn or Cilium is installed, it keeps running without updates. Add them to the cluster&apos;s folder again, or remove the components from the castle</source>
+        <translation>il repository dei workload non elenca queste Kustomization del castello, quindi il deploy non le applica: %1. Se Longhorn o Cilium è installato, resta in esecuzione senza aggiornamenti. Aggiungile di nuovo alla cartella del cluster, oppure togli i componenti dal castello</translation>
+    </message>
+    <message>
+        <source>its VM exists without a machine config; it is stopped and changed</source>
+        <translation>la sua VM esiste senza configurazione; viene arrestata e modificata</translation>
+    </message>
+    <message>
+        <source>it carries our tag, but its description lacks our line; “castello adopt” writes it again</source>
+        <translation>porta il nostro tag, ma nella descrizione manca la nostra riga; “castello adopt” la riscrive</translation>
+    </message>
+    <message>
+        <source>No changes to the cluster; a deploy would only update the list of volumes.</source>
+        <translation>Nessuna modifica al cluster; un deploy aggiornerebbe solo l’elenco dei volumi.</translation>
+    </message>
+    <message>
+        <source>the data of %1 is only on %2, for which no VM was found. If that VM is lost, restore the volume with “castello restore FILE %1” or delete its PVC</source>
+        <translation>i dati di %1 sono solo su %2, di cui non è stata trovata la VM. Se quella VM è persa, ripristina il volume con “castello restore FILE %1” oppure elimina il suo PVC</translation>
+    </message>
+    <message>
+        <source>the data of %1 is only on %2; it is copied to another machine first</source>
+        <translation>i dati di %1 sono solo su %2; vengono prima copiati su un’altra macchina</translation>
+    </message>
+    <message>
+        <source>%1 loses its last replica with %2. It cannot be copied, because that machine does not answer, no other machine has a Longhorn disk, or the volume is strict-local</source>
+        <translation>%1 perde la sua ultima replica con %2. Non è possibile copiarla, perché quella macchina non risponde, nessun’altra macchina ha un disco Longhorn, oppure il volume è strict-local</translation>
+    </message>
+    <message>
+        <source>Longhorn could not be asked which volumes have replicas on these machines. The deploy asks again, and stops before it would destroy a volume&apos;s last replica</source>
+        <translation>Non è stato possibile chiedere a Longhorn quali volumi hanno repliche su queste macchine. Il deploy lo chiede di nuovo e si ferma prima di distruggere l’ultima replica di un volume</translation>
+    </message>
+    <message>
+        <source>%1 was strict-local. It is restored with the data locality best-effort, because Longhorn cannot restore it onto a given machine</source>
+        <translation>%1 era strict-local. Viene ripristinato con data locality best-effort, perché Longhorn non può ripristinarlo su una macchina prestabilita</translation>
+    </message>
+    <message>
+        <source>the listed backups were written to %1, but the castle names %2. The restore fails unless they were copied there</source>
+        <translation>i backup elencati sono stati scritti in %1, ma il castello indica %2. Il ripristino fallisce se non sono stati copiati lì</translation>
+    </message>
+    <message>
+        <source>%1 uses the backing image %2, which Castello does not back up. The volume can be restored only after that image exists in the new cluster</source>
+        <translation>%1 usa la backing image %2, di cui Castello non fa il backup. Il volume si può ripristinare solo quando quell’immagine esiste nel nuovo cluster</translation>
+    </message>
+    <message>
+        <source>the last backup is refused: %1</source>
+        <translation>l’ultimo backup viene rifiutato: %1</translation>
+    </message>
+    <message>
+        <source>%1 with VLAN %2</source>
+        <translation>%1 con VLAN %2</translation>
+    </message>
+    <message>
+        <source>the network %1 is on %2, the castle says %3</source>
+        <translation>la rete %1 è su %2, il castello indica %3</translation>
+    </message>
+    <message>
+        <source>the disks are on %1, the castle says %2</source>
+        <translation>i dischi sono su %1, il castello indica %2</translation>
+    </message>
+    <message>
+        <source>the pool is %1, the castle says %2</source>
+        <translation>il pool è %1, il castello indica %2</translation>
+    </message>
+    <message>
+        <source>existing VMs keep the old value (%1): %2. Change them in Proxmox; only new VMs get the castle&apos;s value</source>
+        <translation>le VM esistenti mantengono il vecchio valore (%1): %2. Modificale in Proxmox; solo le nuove VM ricevono il valore del castello</translation>
+    </message>
+    <message>
+        <source>the unused disk %1</source>
+        <translation>il disco inutilizzato %1</translation>
+    </message>
+    <message>
+        <source>all snapshots of the VM</source>
+        <translation>tutti gli snapshot della VM</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name of a Git branch</source>
+        <translation>“%1” non è un nome valido per un branch Git</translation>
+    </message>
+    <message>
+        <source>Write a name without spaces and without “..”, such as main.</source>
+        <translation>Scrivi un nome senza spazi e senza “..”, ad esempio main.</translation>
+    </message>
+    <message>
+        <source>Key store entries such as “%1” are reserved for backups and alerts</source>
+        <translation>Le voci dell’archivio delle chiavi come “%1” sono riservate a backup e avvisi</translation>
+    </message>
+    <message>
+        <source>Store the token under another name. If you did not write this castle, do not trust it.</source>
+        <translation>Salva il token con un altro nome. Se non hai scritto tu questo castello, non fidarti.</translation>
+    </message>
+    <message>
+        <source>The name of a provider or network cannot contain slashes or control characters</source>
+        <translation>Il nome di un provider o di una rete non può contenere barre o caratteri di controllo</translation>
+    </message>
+    <message>
+        <source>Write a name such as home or lan.</source>
+        <translation>Scrivi un nome come home o lan.</translation>
+    </message>
+    <message>
+        <source>Longhorn sends backups to %1, but the castle names %2. Deploy the castle first, or set components.backups.target back</source>
+        <translation>Longhorn invia i backup a %1, ma il castello indica %2. Esegui prima il deploy del castello, oppure reimposta components.backups.target al valore precedente</translation>
+    </message>
+    <message>
+        <source>this deploy would destroy the last replica of %1, so nothing was done. Keep the machines that hold the data, or add --allow-data-loss to accept the loss</source>
+        <translation>questo deploy distruggerebbe l’ultima replica di %1, quindi non è stato fatto nulla. Mantieni le macchine che contengono i dati, oppure aggiungi --allow-data-loss per accettare la perdita</translation>
+    </message>
+    <message>
+        <source>the state of etcd on %1 is not known, so etcd may still have quorum; nothing was done. Check that this computer reaches port 50000 there. If a machine is lost for good, destroy its VM and run this again</source>
+        <translation>lo stato di etcd su %1 non è noto, quindi etcd potrebbe avere ancora il quorum; non è stato fatto nulla. Controlla che questo computer ne raggiunga la porta 50000. Se una macchina è persa definitivamente, distruggi la sua VM e riprova</translation>
+    </message>
+    <message>
+        <source>no control plane has etcd data. The newest snapshot, %1, is older than every machine and may belong to a destroyed cluster. To use it anyway, name it with --from</source>
+        <translation>nessun control plane ha dati di etcd. Lo snapshot più recente, %1, è più vecchio di tutte le macchine e potrebbe appartenere a un cluster distrutto. Per usarlo comunque, indicalo con --from</translation>
+    </message>
+    <message>
+        <source>%1 no longer reports the state of etcd, so nothing was wiped; run this again</source>
+        <translation>%1 non comunica più lo stato di etcd, quindi non è stato cancellato nulla; riprova</translation>
+    </message>
+    <message>
+        <source>the secrets in %1 may belong to another castle, so they are not encrypted for the operators of this one. If they are this castle&apos;s, run “castello status FILE” while its cluster runs, or change the recipients with sops. If you did not write this castle, do not trust it</source>
+        <translation>i segreti in %1 potrebbero appartenere a un altro castello, quindi non vengono cifrati per gli operatori di questo. Se sono di questo castello, esegui “castello status FILE” mentre il suo cluster è in esecuzione, oppure cambia i destinatari con sops. Se non hai scritto tu questo castello, non fidarti</translation>
+    </message>
+    <message>
+        <source>Too few control planes are running.</source>
+        <translation>Sono in esecuzione troppo pochi control plane.</translation>
+    </message>
+    <message>
+        <source>This backup may come from another cluster that uses the same backup target.</source>
+        <translation>Questo backup potrebbe provenire da un altro cluster che usa la stessa destinazione dei backup.</translation>
+    </message>
+    <message>
+        <source>The new volume has the data locality best-effort instead of strict-local.</source>
+        <translation>Il nuovo volume ha data locality best-effort invece di strict-local.</translation>
+    </message>
+    <message>
+        <source>VM %1 (%2) has the option Protection, so it cannot be destroyed</source>
+        <translation>La VM %1 (%2) ha l’opzione Protezione, quindi non può essere distrutta</translation>
+    </message>
+    <message>
+        <source>if it is meant to go, turn Protection off in the VM&apos;s options on %1</source>
+        <translation>se va eliminata, disattiva Protezione nelle opzioni della VM su %1</translation>
+    </message>
+    <message>
+        <source>VM %1 exists, but the token cannot see it. It may be %2, with its address and its data. If so, %3</source>
+        <translation>La VM %1 esiste, ma il token non può vederla. Potrebbe essere %2, con il suo indirizzo e i suoi dati. In tal caso, %3</translation>
+    </message>
+    <message>
+        <source>%1 to run with the current config</source>
+        <translation>in attesa che %1 sia in esecuzione con la configurazione attuale</translation>
+    </message>
+    <message>
+        <source>Timed out waiting for %1.</source>
+        <translation>Tempo scaduto: %1.</translation>
+    </message>
+    <message>
+        <source>the control plane on %1 is not stable, so no other control plane is changed. If a patch caused this, correct or remove it and deploy again</source>
+        <translation>il control plane su %1 non è stabile, quindi nessun altro control plane viene modificato. Se la causa è una patch, correggila o rimuovila ed esegui di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>is stable</source>
+        <translation>è stabile</translation>
+    </message>
+    <message>
+        <source>every control plane is lost, but %1 still belongs to the old cluster and may hold its data. This computer has no etcd snapshot of that cluster. If you have one, run “castello recover FILE --from SNAPSHOT”. Otherwise copy the data that you need from the workers&apos; disks, then destroy the castle and deploy it again</source>
+        <translation>tutti i control plane sono persi, ma %1 appartiene ancora al vecchio cluster e potrebbe contenerne i dati. Questo computer non ha uno snapshot di etcd di quel cluster. Se ne hai uno, esegui “castello recover FILE --from SNAPSHOT”. Altrimenti copia i dati che ti servono dai dischi dei worker, poi distruggi il castello ed esegui di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>%1 to report whether it belongs to an earlier cluster</source>
+        <translation>in attesa che %1 comunichi se appartiene a un cluster precedente</translation>
+    </message>
+    <message>
+        <source>Flux did not apply the Kustomization %1, because nothing in %2 of the workloads repository lists it. Check that a kustomization.yaml there includes the castle&apos;s files and that they still define it, then deploy again</source>
+        <translation>Flux non ha applicato la Kustomization %1, perché nulla in %2 del repository dei workload la elenca. Controlla che un kustomization.yaml in quella cartella includa i file del castello e che questi la definiscano ancora, poi esegui di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>Longhorn uses the new disk</source>
+        <translation>Longhorn usa il nuovo disco</translation>
+    </message>
+    <message>
+        <source>Longhorn to use the disks of %1</source>
+        <translation>in attesa che Longhorn usi i dischi di %1</translation>
+    </message>
+    <message>
+        <source>Longhorn no longer lists it</source>
+        <translation>Longhorn non la elenca più</translation>
+    </message>
+    <message>
+        <source>stays listed, because a volume has no other available replica</source>
+        <translation>resta nell’elenco, perché un volume non ha altre repliche disponibili</translation>
+    </message>
+    <message>
+        <source>Longhorn to remove %1</source>
+        <translation>in attesa che Longhorn rimuova %1</translation>
+    </message>
+    <message>
+        <source>Longhorn did not rebuild the replicas of %1 on other machines in time, so %2 was not stopped. Check “castello health FILE”, make sure that the other machines are uncordoned and have free space, and deploy again</source>
+        <translation>Longhorn non ha ricostruito in tempo le repliche di %1 su altre macchine, quindi la macchina %2 non è stata arrestata. Controlla “castello health FILE”, assicurati che le altre macchine non siano in cordon e abbiano spazio libero, ed esegui di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>no volume is waiting for a rebuild</source>
+        <translation>nessun volume attende una ricostruzione</translation>
+    </message>
+    <message>
+        <source>Longhorn finds no disk for more replicas of %1</source>
+        <translation>Longhorn non trova un disco per altre repliche di %1</translation>
+    </message>
+    <message>
+        <source>each volume has a replica on another machine</source>
+        <translation>ogni volume ha una replica su un’altra macchina</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot be asked while the Kubernetes API is down</source>
+        <translation>non è possibile interrogare Longhorn mentre l’API di Kubernetes non risponde</translation>
+    </message>
+    <message>
+        <source>has no Longhorn disk</source>
+        <translation>non ha un disco Longhorn</translation>
+    </message>
+    <message>
+        <source>Longhorn does not release %1, because these volumes have no other healthy replica, or one on a missing machine: %2. Attach them so that they are rebuilt, and deploy again</source>
+        <translation>Longhorn non rilascia %1, perché questi volumi non hanno un’altra replica integra, o ne hanno una su una macchina mancante: %2. Collegali perché vengano ricostruiti ed esegui di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>the cluster does not answer, so the list stays as it is</source>
+        <translation>il cluster non risponde, quindi l’elenco resta invariato</translation>
+    </message>
+    <message>
+        <source>no volume has a backup</source>
+        <translation>nessun volume ha un backup</translation>
+    </message>
+    <message>
+        <source>the backup target has backups of PVCs that are not in %1, and that start empty: %2. “castello backups FILE” lists them, and “castello restore FILE PVC BACKUP” restores one</source>
+        <translation>la destinazione dei backup contiene backup di PVC che non sono in %1 e che partono vuoti: %2. “castello backups FILE” li elenca e “castello restore FILE PVC BACKUP” ne ripristina uno</translation>
+    </message>
+    <message>
+        <source>%1 is not a PVC with a Longhorn volume. Name one of these: %2</source>
+        <translation>%1 non è un PVC con un volume Longhorn. Indica uno di questi: %2</translation>
+    </message>
+    <message>
+        <source>%1 has no backup target. Set components.backups.target and deploy</source>
+        <translation>%1 non ha una destinazione dei backup. Imposta components.backups.target ed esegui il deploy</translation>
+    </message>
+    <message>
+        <source>the Kubernetes API of %1 does not answer, so no backup was made. “castello health FILE” shows why</source>
+        <translation>l’API di Kubernetes di %1 non risponde, quindi non è stato fatto alcun backup. “castello health FILE” mostra perché</translation>
+    </message>
+    <message>
+        <source>%1 is saved, but not in Git</source>
+        <translation>%1 è stato salvato, ma non è in Git</translation>
+    </message>
+    <message>
+        <source>“%1” is reserved for backups or alerts and was not sent to %2; name another entry. If you did not write this castle, do not trust it</source>
+        <translation>“%1” è una voce riservata a backup o avvisi e non è stata inviata a %2; indica un’altra voce. Se non hai scritto tu questo castello, non fidarti</translation>
+    </message>
+    <message>
+        <source>stores an uploaded file</source>
+        <translation>salva un file caricato</translation>
+    </message>
+    <message>
+        <source>a lock of Proxmox, held by a task that %1</source>
+        <comment>%1: shuts VM 420 down</comment>
+        <translation>in attesa di un lock di Proxmox, tenuto da un task che %1</translation>
+    </message>
+    <message>
+        <source>the file %1 is read-only; make it writable and try again</source>
+        <translation>il file %1 è in sola lettura; rendilo scrivibile e riprova</translation>
+    </message>
+    <message>
+        <source>another program is changing %1; wait until it has finished and try again</source>
+        <translation>un altro programma sta modificando %1; attendi che abbia finito e riprova</translation>
+    </message>
+    <message>
+        <source>%1 has no previous run on %2. Omit --previous to read the current log</source>
+        <translation>%1 non ha un’esecuzione precedente su %2. Ometti --previous per leggere il log attuale</translation>
+    </message>
+    <message>
+        <source>continue although the volumes that the plan names lose their last replica</source>
+        <translation>continua anche se i volumi indicati nel piano perdono l’ultima replica</translation>
+    </message>
+    <message>
+        <source>back up all volumes now, or the PVC NAMESPACE/NAME, and wait for the result</source>
+        <translation>esegui subito il backup di tutti i volumi, o del PVC NAMESPACE/NAME, e attendi il risultato</translation>
+    </message>
+    <message>
+        <source>(may be of another cluster)</source>
+        <translation>(forse di un altro cluster)</translation>
+    </message>
+    <message>
+        <source>Backed up %1 as %2.</source>
+        <translation>Backup di %1 salvato come %2.</translation>
+    </message>
+    <message>
+        <source>Its backups go to a folder of their own, %1. On NFS or SMB, create that folder before you deploy.</source>
+        <translation>I suoi backup vanno in una cartella propria, %1. Su NFS o SMB, crea quella cartella prima del deploy.</translation>
+    </message>
+    <message>
+        <source>The workers still cache objects that are newer than the snapshot. After the deploy, restart them one at a time:</source>
+        <translation>I worker hanno ancora in cache oggetti più recenti dello snapshot. Dopo il deploy, riavviali uno alla volta:</translation>
+    </message>
+    <message>
+        <source>the role of %1 cannot change while it is deployed. Write the old role again, and add a new group with the other role</source>
+        <translation>il ruolo di %1 non può cambiare dopo il deploy. Riscrivi il vecchio ruolo e aggiungi un nuovo gruppo con l’altro ruolo</translation>
+    </message>
+    <message>
+        <source>the VMID is outside the range %1-%2</source>
+        <translation>il VMID è fuori dall’intervallo %1-%2</translation>
+    </message>
+    <message>
+        <source>the Secret %1 keeps its present values: %2</source>
+        <translation>il Secret %1 mantiene i valori attuali: %2</translation>
+    </message>
+    <message>
+        <source>the Secret %1 gets new values from the castle and the key store</source>
+        <translation>il Secret %1 riceve nuovi valori dal castello e dall’archivio delle chiavi</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -15040,6 +15449,10 @@ Arresto in corso; quanto è in esecuzione viene portato a un punto sicuro. Premi
     <message>
         <source>No longer part of the castle; delete them if you do not need them: %1.</source>
         <translation>Non fanno più parte del castello; cancellali se non ti servono: %1.</translation>
+    </message>
+    <message>
+        <source>the output is incomplete, because it could not be written: %1</source>
+        <translation>l’output è incompleto, perché non è stato possibile scriverlo: %1</translation>
     </message>
 </context>
 </TS>

@@ -14,6 +14,8 @@
 #include <QCoreApplication>
 #include <QTimer>
 
+#include <cerrno>
+
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
@@ -48,6 +50,7 @@ const QHash<QString, Command> &commands()
         {u"forward"_s, forward},
         {u"kubeconfig"_s, kubeconfig},
         {u"snapshot"_s, snapshot},
+        {u"backup"_s, backup},
         {u"backups"_s, backups},
         {u"restore"_s, operate},
         {u"out-of-service"_s, operate},
@@ -98,7 +101,9 @@ QCoro::Task<void> runCommand(
     Command command, Arguments arguments, const Console *console, std::stop_token stop)
 {
     const Result<int> code = co_await command(arguments, console, stop);
-    QCoreApplication::exit(code ? *code : console->fail(code.error()));
+    // The output of a command that changes something is only a report of it.
+    const bool changes = findCommand(arguments.command.split(u' '))->options.contains(u"yes"_s);
+    QCoreApplication::exit(console->exitCode(code ? *code : console->fail(code.error()), changes));
 }
 
 /// What to print when help is asked for, of everything or of one command; nothing when it is not.
@@ -147,11 +152,15 @@ int runApplication(int argc, char **argv)
     if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
         return Console(false).fail(ready.error());
     }
-    const Console console(arguments->isJson,
+    Console console(arguments->isJson,
         arguments->target.isEmpty() // else there are two places, and the command tells them apart
             ? providerArgument(arguments->isLab(), arguments->provider)
             : QString());
-    const Interrupt interrupt;
+    Interrupt interrupt;
+    if (arguments->follows) {
+        console.onFailedOutput = [&interrupt] { interrupt.stopQuietly(); };
+        interrupt.whenOutputCloses([&console] { console.noteFailedOutput(EPIPE); });
+    }
     QTimer::singleShot(0, &application, [&] {
         runCommand(commands().value(arguments->command), *arguments, &console, interrupt.token());
     });

@@ -99,6 +99,7 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isDestroy = parser.isSet(u"destroy"_s);
     arguments.isExpired = parser.isSet(u"expired"_s);
     arguments.isWithoutData = parser.isSet(u"without-data"_s);
+    arguments.allowsDataLoss = parser.isSet(u"allow-data-loss"_s);
     arguments.isHostOff = parser.isSet(u"host-is-off"_s);
     arguments.isOffline = parser.isSet(u"offline"_s);
     arguments.isForTofu = parser.isSet(u"for"_s);

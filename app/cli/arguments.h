@@ -32,6 +32,7 @@ struct Arguments
     bool isDestroy = false; ///< plan --destroy
     bool isExpired = false; ///< destroy --expired
     bool isWithoutData = false;
+    bool allowsDataLoss = false;
     bool isHostOff = false;
     bool isForTofu = false; ///< --for tofu
     bool isOffline = false;

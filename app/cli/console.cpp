@@ -4,6 +4,7 @@
 
 #include "app/cli/interrupt.h"
 #include "app/cli/terminal.h"
+#include "model/base/printable.h"
 #include "model/text/suggestions.h"
 
 #include <QCoreApplication>
@@ -11,17 +12,25 @@
 #include <QJsonDocument>
 #include <QTextStream>
 
+#include <cerrno>
+
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-void write(FILE *stream, const QString &line)
+/// False if the bytes were not written.
+bool writeRaw(FILE *stream, const QByteArray &line)
 {
-    const QByteArray bytes = line.toUtf8() + '\n';
-    std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stream);
-    std::fflush(stream);
+    const QByteArray bytes = line + '\n';
+    const auto size = size_t(bytes.size());
+    return std::fwrite(bytes.constData(), 1, size, stream) == size && std::fflush(stream) == 0;
+}
+
+bool write(FILE *stream, const QString &text)
+{
+    return writeRaw(stream, printableLines(text).toUtf8());
 }
 
 QString severityWord(Severity severity)
@@ -48,16 +57,38 @@ Console::Console(bool isJson, QString place)
 
 void Console::print(const QString &line) const
 {
-    if (!m_isJson) {
-        write(stdout, suggestedAt(m_place, line));
+    if (!m_isJson && !write(stdout, suggestedAt(m_place, line))) {
+        noteFailedOutput(errno);
     }
 }
 
 void Console::printJson(const QJsonObject &object) const
 {
-    if (m_isJson) {
-        write(stdout, QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact)));
+    if (m_isJson && !writeRaw(stdout, QJsonDocument(object).toJson(QJsonDocument::Compact))) {
+        noteFailedOutput(errno);
     }
+}
+
+void Console::noteFailedOutput(int error) const
+{
+    if (std::exchange(m_outputError, error) == 0 && onFailedOutput) {
+        onFailedOutput();
+    }
+}
+
+int Console::exitCode(int code, bool toleratesClosedPipe) const
+{
+    if (m_outputError == 0 || (m_outputError == EPIPE && toleratesClosedPipe)) {
+        return code;
+    }
+    if (m_outputError != EPIPE) { // its reader has what it wanted
+        write(stderr,
+            u"castello: "_s
+                + QCoreApplication::translate("castello::cli",
+                    "the output is incomplete, because it could not be written: %1")
+                    .arg(qt_error_string(m_outputError)));
+    }
+    return 1;
 }
 
 void Console::printJson(const QByteArray &json) const
@@ -80,11 +111,13 @@ int Console::fail(const Error &error) const
 void Console::show(const QList<Diagnostic> &diagnostics, const QString &fileName) const
 {
     for (const Diagnostic &diagnostic : diagnostics) {
+        const auto &position = diagnostic.position;
+        const QString place = position.line > 0
+            ? fileName + u":%1:%2"_s.arg(position.line).arg(position.column)
+            : fileName;
         write(stderr,
-            u"%1:%2:%3: %4: %5 [%6]"_s.arg(fileName)
-                .arg(diagnostic.position.line)
-                .arg(diagnostic.position.column)
-                .arg(severityWord(diagnostic.severity), diagnostic.summary, diagnostic.rule));
+            u"%1: %2: %3 [%4]"_s.arg(
+                place, severityWord(diagnostic.severity), diagnostic.summary, diagnostic.rule));
         if (!diagnostic.detail.isEmpty()) {
             write(stderr, u"    "_s + diagnostic.detail);
         }
@@ -99,7 +132,7 @@ Result<void> Console::confirm(const QString &question, const QString &expected) 
             QCoreApplication::translate("castello::cli",
                 "nobody is there to ask; nothing was done. Add --yes to go ahead"));
     }
-    std::fputs((question + u' ').toUtf8().constData(), stderr);
+    std::fputs((printableLines(question) + u' ').toUtf8().constData(), stderr);
     std::fflush(stderr);
     const TypingCanEnd typingCanEnd;
     if (QString::fromUtf8(input.readLine()).trimmed() != expected) {

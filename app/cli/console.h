@@ -8,6 +8,8 @@
 #include <QJsonObject>
 #include <QString>
 
+#include <functional>
+
 namespace castello::cli {
 
 /// Where a command's words go: results to standard output, everything else to standard error.
@@ -35,7 +37,15 @@ public:
     /// (another answer).
     [[nodiscard]] Result<void> confirm(const QString &question, const QString &expected) const;
 
+    /// Records that standard output failed with this `errno`.
+    void noteFailedOutput(int error) const;
+    /// `code`, or 1 with a message if a result could not be written.
+    [[nodiscard]] int exitCode(int code, bool toleratesClosedPipe = false) const;
+
+    std::function<void()> onFailedOutput; ///< called once; may be empty
+
 private:
+    mutable int m_outputError = 0;
     bool m_isJson;
     QString m_place;
 

@@ -9,7 +9,9 @@
 #include <cstdio>
 
 #ifdef Q_OS_UNIX
+#include <fcntl.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 #else
 #include <QWinEventNotifier>
@@ -70,6 +72,21 @@ Interrupt::~Interrupt()
     }
 }
 
+void Interrupt::whenOutputCloses(const std::function<void()> &closed)
+{
+    struct stat output = {};
+    if (::fstat(STDOUT_FILENO, &output) != 0 || !S_ISFIFO(output.st_mode)
+        || (::fcntl(STDOUT_FILENO, F_GETFL) & O_ACCMODE) != O_WRONLY) {
+        return;
+    }
+    // The writing end of a pipe has nothing to read, so only its error wakes the notifier.
+    auto *notifier = new QSocketNotifier(STDOUT_FILENO, QSocketNotifier::Read, this);
+    connect(notifier, &QSocketNotifier::activated, this, [notifier, closed] {
+        notifier->setEnabled(false);
+        closed();
+    });
+}
+
 TypingCanEnd::TypingCanEnd()
 {
     setRestarts(false);
@@ -116,11 +133,18 @@ Interrupt::~Interrupt()
     SetConsoleCtrlHandler(handleControl, FALSE);
 }
 
+void Interrupt::whenOutputCloses(const std::function<void()> &) { }
+
 // The console ends a read at Ctrl+C by itself.
 TypingCanEnd::TypingCanEnd() = default;
 TypingCanEnd::~TypingCanEnd() = default;
 
 #endif
+
+void Interrupt::stopQuietly()
+{
+    QMetaObject::invokeMethod(this, [this] { m_source.request_stop(); }, Qt::QueuedConnection);
+}
 
 void Interrupt::requestStop()
 {

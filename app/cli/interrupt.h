@@ -4,6 +4,7 @@
 
 #include <QObject>
 
+#include <functional>
 #include <stop_token>
 
 class QSocketNotifier;
@@ -18,6 +19,11 @@ public:
     explicit Interrupt(QObject *parent = nullptr);
     ~Interrupt() override;
     [[nodiscard]] std::stop_token token() const { return m_source.get_token(); }
+    /// Requests the stop from the event loop, without a message.
+    void stopQuietly();
+    /// Calls `closed` when standard output is a pipe whose reader has gone, also if nothing is
+    /// written. Does nothing on Windows.
+    void whenOutputCloses(const std::function<void()> &closed);
 
 private:
     void requestStop();

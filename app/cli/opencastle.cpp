@@ -114,6 +114,10 @@ Async<SitePointer> openFiles(Arguments arguments, OpenedCastle opened, std::stop
     if (!keys) {
         co_return std::unexpected(keys.error());
     }
+    if (arguments.command == u"upkeep") { // which commits the list of volumes
+        co_return co_await openWithRepositories(
+            opened.castle, opened.document.fileName(), *keys, stop);
+    }
     co_return openWithoutProviders(opened.castle, opened.document.fileName(), *keys);
 }
 

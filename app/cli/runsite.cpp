@@ -28,13 +28,16 @@ Result<void> askConsent(
     if (auto may = requireUnprotected(site.castle, plan); !may) {
         return may;
     }
+    if (auto may = requireAcceptedLosses(plan); !may) {
+        return may;
+    }
     if (given.plan && !staysWithin(plan, *given.plan)) {
         return failure(ErrorCode::Conflict,
             Text::tr(
                 "the castle or the cluster has changed since the plan was made, and more would "
                 "have to be done; nothing was done. Review what is planned now, and plan again"));
     }
-    if (given.toAnything || given.plan) {
+    if (given.toAnything || given.plan || plan.onlyListsVolumes()) {
         return {};
     }
     return isDestroy
@@ -130,6 +133,7 @@ Async<int> runSite(SitePointer site,
     if (given.toNoBackup) {
         planned.plan = withoutData(planned.plan);
     }
+    planned.plan.allowsDataLoss = given.toDataLoss;
     showPlan(*console, planned.plan);
     if (planned.plan.isEmpty()) {
         console->printJson(planToJson(planned.plan));

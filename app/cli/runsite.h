@@ -13,6 +13,7 @@ struct Consent
     bool toAnything = false; ///< --yes
     std::optional<Plan> plan {}; ///< to this, and to nothing beyond it
     bool toNoBackup = false; ///< --without-data
+    bool toDataLoss = false; ///< --allow-data-loss
 };
 
 /// Runs a plan that was agreed to, and tells how it goes; whether it came to its end. Errors: as

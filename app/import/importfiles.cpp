@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/import/importfiles.h"
 
+#include "model/document/realpath.h"
 #include "model/import/filekinds.h"
 
 #include <QDir>
@@ -28,14 +29,6 @@ QDir commonFolder(const QStringList &paths)
             && common.cdUp()) { }
     }
     return common;
-}
-
-/// Also by way of links, no file leads out of the folder.
-bool liesBelow(const QDir &folder, const QString &name)
-{
-    const QString top = folder.canonicalPath();
-    return QString(QFileInfo(folder.filePath(name)).canonicalFilePath() + u'/')
-        .startsWith(top.endsWith(u'/') ? top : top + u'/');
 }
 
 QString largerThanTheLimit()
@@ -72,7 +65,9 @@ public:
             return {};
         }
         const bool isWanted = mayBeImported(name);
-        if (!isNamed && (!isWanted || !info.isFile() || !liesBelow(m_folder, name))) {
+        if (!isNamed
+            && (!isWanted || !info.isFile()
+                || !isInside(m_folder.path(), m_folder.filePath(name)))) {
             passBy(name,
                 isWanted ? ImportText::tr("is a link that is not followed") : noInputRemark());
         } else if (info.size() > kLargestImportedFile
@@ -166,7 +161,7 @@ Result<CollectedFiles> collectFiles(const QStringList &paths, const std::stop_to
     }
     sources->readBeside = [folder](const QString &name) -> std::optional<QByteArray> {
         const QString path = folder.filePath(name);
-        if (!QFileInfo(path).isFile() || !liesBelow(folder, name)) {
+        if (!QFileInfo(path).isFile() || !isInside(folder.path(), folder.filePath(name))) {
             return std::optional<QByteArray>();
         }
         const auto text = readImportedFile(path);

@@ -125,6 +125,16 @@ void ConsentDialog::addVolumes(const Castle &castle)
         list->setParent(this);
         list->hide();
     }
+    m_plan.allowsDataLoss = false; // each confirmation asks again
+    if (!m_plan.lostVolumes().isEmpty()) {
+        auto *acceptance = new QCheckBox(tr("&Accept the loss of this data"));
+        acceptance->setObjectName(u"consentDataLoss"_s);
+        m_column->addWidget(acceptance);
+        connect(acceptance, &QCheckBox::toggled, this, [this](bool isAccepted) {
+            m_plan.allowsDataLoss = isAccepted;
+            followName();
+        });
+    }
     if (std::ranges::contains(m_plan.steps, StepKind::BackUpVolumes, &Step::kind)) {
         auto *waiver = new QCheckBox(tr("Destroy &without a last backup"));
         waiver->setObjectName(u"consentWithoutData"_s);
@@ -175,7 +185,6 @@ void ConsentDialog::addNameField()
     m_name->setPlaceholderText(m_plan.castleName);
     auto *label
         = addLabel(m_column, tr("Type the castle's &name, %1, to confirm:").arg(m_plan.castleName));
-    label->setTextFormat(Qt::AutoText); // for the mnemonic
     label->setBuddy(m_name);
     m_name->setAccessibleName(tr("Name of the castle"));
     m_column->addWidget(m_name);
@@ -203,9 +212,12 @@ void ConsentDialog::addButtons()
 
 void ConsentDialog::followName()
 {
-    m_go->setEnabled(m_name == nullptr || m_name->text() == m_plan.castleName);
-    m_go->setToolTip(
-        m_go->isEnabled() ? QString() : tr("Type %1 above first").arg(m_plan.castleName));
+    const bool isNamed = m_name == nullptr || m_name->text() == m_plan.castleName;
+    const bool isAccepted = m_plan.allowsDataLoss || m_plan.lostVolumes().isEmpty();
+    m_go->setEnabled(isNamed && isAccepted);
+    m_go->setToolTip(!isAccepted ? tr("Accept the loss of data above first")
+            : isNamed            ? QString()
+                                 : tr("Type %1 above first").arg(m_plan.castleName));
 }
 
 QString placeText(const Castle &castle, Place place)

@@ -199,6 +199,7 @@ Async<RunResult> runJob(JobSite job,
     if (plan.isWithoutData) {
         again.plan = withoutData(again.plan);
     }
+    again.plan.allowsDataLoss = plan.allowsDataLoss;
     RunResult result;
     if (!staysWithin(again.plan, plan)) {
         result.now = PlanResult {again.plan, viewOf(*again.cluster)};

@@ -165,7 +165,7 @@ void StatusLine::showHealth()
             : count > 0         ? tr("%n need(s) attention", nullptr, count)
                                 : toText(state));
     m_health->setIcon(healthIcon(state));
-    m_health->setToolTip(Qt::convertFromPlainText(monitor.summary(), Qt::WhiteSpaceNormal));
+    m_health->setToolTip(monitor.summary());
     m_health->setAccessibleDescription(monitor.summary());
     setShown(m_health, hasFailed || monitor.phase() == CastleMonitor::Phase::Watching, m_problems);
 }

@@ -17,6 +17,7 @@ target_sources(castello_engine PRIVATE
     files/generate.cpp
     files/generatedfolder.cpp
     files/infrastructure.cpp
+    files/ownfiles.cpp
     files/registrylogins.cpp
     files/rekey.cpp
     files/sitesecrets.cpp
@@ -31,6 +32,7 @@ target_sources(castello_engine PRIVATE
     flux/ingresshosts.cpp
     flux/inventory.cpp
     flux/longhorn.cpp
+    flux/plantedsecrets.cpp
     flux/websites.cpp
     flux/workloads.cpp
     folders.cpp
@@ -58,10 +60,12 @@ target_sources(castello_engine PRIVATE
     preflight/imagecheck.cpp
     preflight/preflight.cpp
     preflight/secretscheck.cpp
+    preflight/vmchecks.cpp
     report/bugreport.cpp
     report/redaction.cpp
     site.cpp
     stepdurations.cpp
+    steps/controlplane.cpp
     steps/etcdsnapshot.cpp
     steps/etcdsteps.cpp
     steps/extensions.cpp
@@ -70,9 +74,11 @@ target_sources(castello_engine PRIVATE
     steps/kubernetessteps.cpp
     steps/kubernetesupgrade.cpp
     steps/layerbelow.cpp
+    steps/longhornnodes.cpp
     steps/longhornremoval.cpp
     steps/machineidentity.cpp
     steps/providersteps.cpp
+    steps/replicasteps.cpp
     steps/secretsteps.cpp
     steps/talossteps.cpp
     steps/talosupgrade.cpp
@@ -84,12 +90,15 @@ target_sources(castello_engine PRIVATE
     upkeep/upkeep.cpp
     verdict.cpp
     verify.cpp
+    volumes/backupnow.cpp
     volumes/backuptarget.cpp
     volumes/claims.cpp
     volumes/lastbackup.cpp
+    volumes/replicaobserver.cpp
     volumes/restore.cpp
     volumes/takeback.cpp
     volumes/volumeaccess.cpp
+    volumes/volumebackup.cpp
     volumes/volumeobserver.cpp
 )
 target_link_libraries(castello_engine PUBLIC

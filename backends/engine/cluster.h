@@ -47,6 +47,8 @@ struct Cluster
     /// By which machines know who they are, where their provider chose it.
     QMap<MachineId, QUuid> systemUuids;
     std::optional<LeaseBearer> lease; ///< while a run of ours is on
+    QStringList acceptedLosses; ///< Plan::lostVolumes of that run
+    bool isBeingDestroyed = false; ///< by that run
 
     /// Site::now
     [[nodiscard]] QDateTime now() const;

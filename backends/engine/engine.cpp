@@ -14,8 +14,10 @@
 #include "backends/engine/machines/upgradeobserver.h"
 #include "backends/engine/observer.h"
 #include "backends/engine/preflight/preflight.h"
+#include "backends/engine/preflight/vmchecks.h"
 #include "backends/engine/site.h"
 #include "backends/engine/stepdurations.h"
+#include "backends/engine/volumes/replicaobserver.h"
 #include "backends/engine/volumes/volumeobserver.h"
 #include "backends/run/planrunner.h"
 #include "model/base/text.h"
@@ -115,9 +117,10 @@ Async<QStringList> settleInterruptedRun(
 
 QString lineOf(const Diagnostic &finding)
 {
+    const QString summary = finding.summary.chopped(finding.summary.endsWith(u'.') ? 1 : 0);
     return finding.detail.isEmpty()
         ? finding.summary
-        : Text::tr("%1: %2", "a finding and its remedy").arg(finding.summary, finding.detail);
+        : Text::tr("%1: %2", "a finding and its remedy").arg(summary, finding.detail);
 }
 
 /// Of a real data centre. Most of them wait, and look at a machine every few seconds; in a lab
@@ -159,7 +162,8 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
             co_return std::unexpected(plan.error());
         }
         PlannedWorld planned {*plan, cluster};
-        planned.plan.notes += notes;
+        CASTELLO_CO_TRY(hidden, describeHiddenMachines(cluster, stop));
+        planned.plan.notes += notes + hidden;
         co_return planned;
     }
     // First: the name says where the secrets and the list of volumes are looked for.
@@ -184,6 +188,7 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
                 .arg(bundlePath(*site)));
     }
     CASTELLO_CO_CHECK(loadRegistryLogins(site));
+    CASTELLO_CO_CHECK(observeReplicas(cluster, &world, stop));
     if (site->hasAccess()) {
         CASTELLO_CO_CHECK(compareConfigs(cluster, &world, stop));
         CASTELLO_CO_CHECK(observeUpgrade(cluster, &world, stop));
@@ -197,7 +202,8 @@ Async<PlannedWorld> observeAndPlan(SitePointer site, Plan::Purpose purpose, std:
         notes.append(edits);
     }
     CASTELLO_CO_TRY(plan, planInFreePlaces(cluster, &world, stop));
-    plan.notes += notes;
+    CASTELLO_CO_TRY(hidden, describeHiddenMachines(cluster, stop));
+    plan.notes += notes + hidden;
     if (site->infrastructure && !plan.isEmpty()) {
         CASTELLO_CO_TRY(keeping, describeKeeping(site, stop));
         if (!keeping.isEmpty()) {
@@ -220,6 +226,7 @@ Async<PlannedWorld> planAndCheck(SitePointer site, Plan::Purpose purpose, std::s
         }
         planned.findings = findings;
     }
+    planned.findings += findProtectedVms(*planned.cluster, planned.plan);
     co_return planned;
 }
 
@@ -257,6 +264,18 @@ Result<void> requireUnprotected(const Castle &castle, const Plan &plan)
     return {};
 }
 
+Result<void> requireAcceptedLosses(const Plan &plan)
+{
+    const QStringList lost = plan.lostVolumes();
+    if (lost.isEmpty() || plan.allowsDataLoss) {
+        return {};
+    }
+    return failure(ErrorCode::Conflict,
+        Text::tr("this deploy would destroy the last replica of %1, so nothing was done. Keep the "
+                 "machines that hold the data, or add --allow-data-loss to accept the loss")
+            .arg(lost.join(", "_L1)));
+}
+
 Async<RunOutcome> carryOut(ClusterPointer cluster,
     std::shared_ptr<Journal> journal,
     Plan plan,
@@ -267,6 +286,11 @@ Async<RunOutcome> carryOut(ClusterPointer cluster,
     if (const auto may = requireUnprotected(cluster->castle, plan); !may) {
         co_return std::unexpected(may.error());
     }
+    if (const auto may = requireAcceptedLosses(plan); !may) {
+        co_return std::unexpected(may.error());
+    }
+    cluster->acceptedLosses = plan.lostVolumes();
+    cluster->isBeingDestroyed = plan.purpose == Plan::Purpose::Destroy;
     const SitePointer site = cluster->site;
     addPatience(plan, site->speed);
     CASTELLO_CO_CHECK(takeLease(cluster, plan, stop));

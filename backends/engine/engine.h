@@ -45,8 +45,11 @@ struct PlannedWorld
 /// plan destroys something.
 [[nodiscard]] Result<void> requireUnprotected(const Castle &castle, const Plan &plan);
 
+/// Errors: Conflict if the plan has lostVolumes and does not allow that.
+[[nodiscard]] Result<void> requireAcceptedLosses(const Plan &plan);
+
 /// Runs a plan that the person has seen and agreed to; `hold` pauses it. Errors, with nothing done:
-/// as requireUnprotected, takeLease and runPlan.
+/// as requireUnprotected, requireAcceptedLosses, takeLease and runPlan.
 [[nodiscard]] Async<RunOutcome> carryOut(ClusterPointer cluster,
     std::shared_ptr<Journal> journal,
     Plan plan,

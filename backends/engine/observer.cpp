@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/observer.h"
 
+#include "backends/engine/files/ownfiles.h"
 #include "backends/engine/files/rekey.h"
 #include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/fluxstate.h"
@@ -24,6 +25,7 @@ void add(ObservedWorld &world, const QString &provider, const ProviderWorld &see
     world.hosts.insert(seen.hosts);
     world.tasks += seen.tasks;
     world.hasImage.insert(seen.hasImage);
+    world.hostsReceivingImage += seen.hostsReceivingImage;
     world.imagePaths.insert(seen.imagePaths);
     world.sharedStorages.insert(provider, seen.sharedStorages);
     world.templates += seen.templates;
@@ -102,6 +104,7 @@ Async<ClusterPointer> observe(
     if (hasAccess && !cluster->vms.isEmpty()) {
         CASTELLO_CO_CHECK(observeMachines(cluster, &world, stop));
         if (world.isBootstrapped) {
+            rememberOwnBundle(*site);
             CASTELLO_CO_CHECK(observeKubernetes(cluster, &world, stop));
         }
     }

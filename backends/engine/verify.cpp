@@ -6,6 +6,7 @@
 #include "model/base/text.h"
 
 #include <algorithm>
+#include <array>
 
 namespace castello {
 
@@ -33,6 +34,20 @@ bool isAtAgreedPlace(const Step &step, const Step &agreed)
     const bool mayMove
         = step.machine && step.host && agreed.host && step.kind != StepKind::CreateVm;
     return mayMove ? step.host->provider == agreed.host->provider : step.host == agreed.host;
+}
+
+/// These only protect the cluster during other steps, and plans saved by earlier releases lack
+/// them.
+bool isSafeguard(StepKind kind)
+{
+    using enum StepKind;
+    constexpr std::array kSafeguards {AwaitControlPlane,
+        AwaitReplicas,
+        MoveReplicas,
+        ResetLonghornNode,
+        DeleteLonghornNode,
+        ListVolumes};
+    return std::ranges::contains(kSafeguards, kind);
 }
 
 } // namespace
@@ -79,7 +94,12 @@ bool staysWithin(const Plan &plan, const Plan &agreed)
         = [&agreed](const MachineChange &change) { return leadsToTheSame(change, agreed); };
     return plan.purpose == agreed.purpose && plan.castle == agreed.castle
         && std::ranges::all_of(plan.machines, isAgreed)
+        && std::ranges::all_of(plan.lostVolumes(),
+            [lost = agreed.lostVolumes()](const QString &volume) { return lost.contains(volume); })
         && std::ranges::all_of(plan.steps, [&agreed](const Step &step) {
+               if (isSafeguard(step.kind)) {
+                   return true;
+               }
                const Step *known = agreed.findStep(step.id);
                return known != nullptr && known->machine == step.machine
                    && isAtAgreedPlace(step, *known)

@@ -10,6 +10,12 @@ namespace castello {
 
 namespace {
 
+/// Qt says “Unknown error” of a socket that has none, for example after a timeout of ours.
+QString errorTextOf(const QAbstractSocket &socket)
+{
+    return socket.error() == QAbstractSocket::UnknownSocketError ? QString() : socket.errorString();
+}
+
 constexpr qint64 kChunk = 64 * 1024;
 constexpr qint64 kAhead = 4 * kChunk; ///< of a file, on its way to the socket
 
@@ -267,7 +273,7 @@ Result<HttpResponse> HttpExchange::result() const
         Text::tr("%1, port %2, could not be reached; check the address and that the server runs.")
             .arg(m_server.host)
             .arg(m_server.port),
-        m_socket.errorString());
+        errorTextOf(m_socket));
 }
 
 // The request went out. A read that was lost has done nothing; of anything else we do not know.
@@ -280,7 +286,7 @@ Error HttpExchange::lostAnswer() const
                      "looked up.")
                 .arg(m_server.host),
             isTimeout ? Text::tr("no answer within %n second(s)", nullptr, wholeSeconds(m_deadline))
-                      : m_socket.errorString(),
+                      : errorTextOf(m_socket),
             {}};
     }
     if (isTimeout) {
@@ -292,7 +298,7 @@ Error HttpExchange::lostAnswer() const
     }
     return {ErrorCode::Unreachable,
         Text::tr("%1 broke the connection off before it had answered.").arg(m_server.host),
-        m_socket.errorString(),
+        errorTextOf(m_socket),
         {}};
 }
 
@@ -303,7 +309,7 @@ Error HttpExchange::lostOnTheWay() const
         Text::tr("%1 did not take the whole of %2; it may lack room, or we the right to put a file "
                  "there.")
             .arg(m_server.host, m_upload.fileName()),
-        m_socket.errorString(),
+        errorTextOf(m_socket),
         {}};
 }
 

@@ -71,7 +71,8 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
                       .arg(server)
                 : Text::tr("%1 could not be reached; check the address and that the server runs.")
                       .arg(server),
-            socket.errorString(),
+            socket.error() == QAbstractSocket::UnknownSocketError ? QString()
+                                                                  : socket.errorString(),
             {}};
     }
     co_return finding;

@@ -34,6 +34,8 @@ QByteArray collectionOf(Watched kind)
         "/apis/longhorn.io/v1beta2/volumes",
         "/apis/longhorn.io/v1beta2/nodes",
         "/apis/longhorn.io/v1beta2/backuptargets",
+        "/apis/longhorn.io/v1beta2/backups",
+        "/apis/longhorn.io/v1beta2/recurringjobs",
         "/apis/cert-manager.io/v1/certificates"};
     static_assert(kPaths.size() == size_t(Watched::Certificates) + 1);
     return kPaths.at(size_t(kind));

@@ -72,6 +72,17 @@ Result<SitePointer> openWithoutProviders(
     return openFiles(castleAt(castle), file, std::move(keys));
 }
 
+Async<SitePointer> openWithRepositories(
+    Castle castle, QString file, std::shared_ptr<KeyStore> keys, std::stop_token stop)
+{
+    const auto opened = openFiles(castleAt(castle), file, std::move(keys));
+    if (!opened) {
+        co_return std::unexpected(opened.error());
+    }
+    CASTELLO_CO_CHECK(findTokens(*opened, ProviderLogins(), stop));
+    co_return SitePointer(*opened);
+}
+
 Async<SitePointer> openRealSite(Castle castle,
     QString file,
     std::shared_ptr<KeyStore> keys,

@@ -20,6 +20,11 @@ namespace castello {
 [[nodiscard]] Result<SitePointer> openWithoutProviders(
     const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys);
 
+/// The same with the tokens of its Git repositories, for what commits files without a provider.
+/// Errors: also Cancelled.
+[[nodiscard]] Async<SitePointer> openWithRepositories(
+    Castle castle, QString file, std::shared_ptr<KeyStore> keys, std::stop_token stop);
+
 /// The castle's own providers. `file` is the path of the castle file. Reads the credentials that
 /// the castle names from the key store; `logins` are for those that are passwords. Credentials that
 /// were never used are tried, and then belong to that server; without anybody there to ask that is

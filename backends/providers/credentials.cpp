@@ -5,6 +5,7 @@
 #include "backends/http/httpclient.h"
 #include "model/base/shellword.h"
 #include "model/base/text.h"
+#include "model/castle/castle.h"
 
 namespace castello {
 
@@ -66,6 +67,17 @@ Secret KeptLogin::toEntry() const
 }
 
 Async<FoundLogin> findLogin(std::shared_ptr<KeyStore> keys, QString entry, QUrl url)
+{
+    if (isReservedEntry(entry)) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr("“%1” is reserved for backups or alerts and was not sent to %2; name another "
+                     "entry. If you did not write this castle, do not trust it")
+                .arg(entry, url.host()));
+    }
+    co_return co_await findReservedLogin(keys, entry, url);
+}
+
+Async<FoundLogin> findReservedLogin(std::shared_ptr<KeyStore> keys, QString entry, QUrl url)
 {
     const auto server = serverAt(url);
     if (!server) {

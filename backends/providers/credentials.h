@@ -41,6 +41,10 @@ struct FoundLogin
 /// allow this one), InvalidInput (the URL), those of the key store.
 [[nodiscard]] Async<FoundLogin> findLogin(std::shared_ptr<KeyStore> keys, QString entry, QUrl url);
 
+/// The same for an entry for which isReservedEntry holds, which findLogin refuses.
+[[nodiscard]] Async<FoundLogin> findReservedLogin(
+    std::shared_ptr<KeyStore> keys, QString entry, QUrl url);
+
 /// From now on the entry's credentials may be sent there, too. Errors: NotFound, InvalidInput,
 /// those of the key store.
 [[nodiscard]] Async<void> allowServer(std::shared_ptr<KeyStore> keys, QString entry, QUrl url);

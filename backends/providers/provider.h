@@ -75,6 +75,7 @@ struct ProviderWorld
     QList<TemplateVm> templates {};
     QStringList resources {};
     QString endpoint {};
+    QList<HostRef> hostsReceivingImage {};
 };
 
 /// What a provider did.

@@ -22,6 +22,11 @@ std::unexpected<Error> notReadable(const QFile &file)
 
 std::unexpected<Error> notWritable(const QString &path, const QFileDevice &file)
 {
+    const QFileInfo existing(path);
+    if (existing.exists() && !existing.isWritable()) {
+        return failure(ErrorCode::PermissionDenied,
+            Text::tr("the file %1 is read-only; make it writable and try again").arg(path));
+    }
     if (file.error() == QFileDevice::OpenError || file.error() == QFileDevice::PermissionsError) {
         return failure(ErrorCode::PermissionDenied,
             Text::tr("the file %1 cannot be written; check who owns its folder and the permissions")

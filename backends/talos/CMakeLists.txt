@@ -7,6 +7,7 @@ target_sources(castello_talos PRIVATE
     archivedfile.cpp
     clustersurvey.cpp
     configdifference.cpp
+    containers.cpp
     etcdcalls.cpp
     etcdsnapshot.cpp
     etcddata.cpp

@@ -4,6 +4,8 @@
 
 #include "model/base/text.h"
 
+#include <QRegularExpression>
+
 #include <cctype>
 
 namespace castello {
@@ -81,6 +83,15 @@ Error errorOf(GrpcStatus status, const QString &server, Effect effect)
     }
 }
 
+/// Talos returns the errors of its etcd client without a status code. Source: Talos v1.13.9
+/// machined, EtcdMemberList and EtcdStatus.
+bool isEtcdNotReady(const QString &message)
+{
+    static const QRegularExpression pattern(
+        QStringLiteral("etcd client|failed to query etcd|etcdserver: |context deadline exceeded"));
+    return pattern.match(message).hasMatch();
+}
+
 } // namespace
 
 QString decodeGrpcMessage(const QString &message)
@@ -104,7 +115,10 @@ QString decodeGrpcMessage(const QString &message)
 GrpcFailure explainStatus(
     GrpcStatus status, const QString &message, const QString &server, Effect effect)
 {
-    GrpcFailure failure {errorOf(status, server, effect), status};
+    const bool mayPass
+        = status == GrpcStatus::Unknown && effect == Effect::Reads && isEtcdNotReady(message);
+    GrpcFailure failure {
+        errorOf(mayPass ? GrpcStatus::FailedPrecondition : status, server, effect), status};
     failure.error.detail = message;
     return failure;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/async/async.h"
+#include "backends/talos/talosresource.h"
 #include "backends/talos/talostypes.h"
 #include "model/health/loglines.h"
 #include "model/plan/trouble.h"
@@ -36,6 +37,14 @@ public:
     /// Services and containers of static pods that do not run, with their last words.
     [[nodiscard]] virtual Async<QList<Trouble>> troubles(std::stop_token stop) const = 0;
     [[nodiscard]] virtual Async<QList<TalosService>> services(std::stop_token stop) const = 0;
+    /// The containers of all pods, in no particular order. Needs no API server.
+    [[nodiscard]] virtual Async<QList<TalosContainer>> containers(std::stop_token stop) const = 0;
+    [[nodiscard]] virtual Async<QList<TalosResource>> resources(
+        TalosResourceType type, std::stop_token stop) const
+        = 0;
+    /// The entries of a folder, and `.`. Errors: also Unexpected if the folder does not exist.
+    [[nodiscard]] virtual Async<QStringList> fileNames(QString folder, std::stop_token stop) const
+        = 0;
     /// The last `tail` lines (-1 = all) of a service's or container's log, or all of the kernel's
     /// (none for 0); with `follows` also what comes, until the machine goes down. Errors: also
     /// Timeout, when nothing came for a minute: a machine that died says nothing either.
@@ -72,6 +81,7 @@ public:
     /// planes first. Conflict = not ready for it yet.
     [[nodiscard]] virtual Async<BootstrapOutcome> bootstrap(std::stop_token stop) const = 0;
 
+    /// Asks this machine's own member, which answers only while etcd has quorum.
     [[nodiscard]] virtual Async<QList<EtcdMember>> etcdMembers(std::stop_token stop) const = 0;
     /// Whether a control plane has data of an etcd, which may have lost its majority and then says
     /// nothing; nothing while the machine is not far enough to tell.
@@ -90,9 +100,7 @@ public:
     /// The same database as it lies on the disk, without the SHA-256: for a member that has no
     /// majority any more. NotFound = there is none. Source: Talos docs, disaster recovery.
     [[nodiscard]] virtual Async<void> etcdDatabase(TakePiece take, std::stop_token stop) const = 0;
-    /// How far this machine's member has come; the higher, the newer are its data. Needs no
-    /// majority.
-    [[nodiscard]] virtual Async<quint64> etcdIndex(std::stop_token stop) const = 0;
+    [[nodiscard]] virtual Async<EtcdStatus> etcdStatus(std::stop_token stop) const = 0;
     /// Lays a snapshot down on the machine, in place of an earlier one. Conflict = too early after
     /// its start. Errors: also those of `give`.
     [[nodiscard]] virtual Async<void> uploadEtcd(GivePiece give, std::stop_token stop) const = 0;

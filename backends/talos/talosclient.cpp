@@ -3,6 +3,7 @@
 #include "backends/talos/talosclient.h"
 
 #include "backends/talos/configdifference.h"
+#include "backends/talos/containers.h"
 #include "backends/talos/etcdcalls.h"
 #include "backends/talos/etcddata.h"
 #include "backends/talos/grpccall.h"
@@ -87,11 +88,36 @@ Result<QList<EtcdMember>> toMembers(const machine::EtcdMemberListResponse &reply
     });
 }
 
-Result<quint64> toIndex(const machine::EtcdStatusResponse &reply)
+Result<EtcdStatus> toEtcdStatus(const machine::EtcdStatusResponse &reply)
 {
-    return onlyItem(reply).transform([](const machine::EtcdStatus &item) -> quint64 {
-        return item.memberStatus().raftAppliedIndex();
+    return onlyItem(reply).transform([](const machine::EtcdStatus &item) {
+        return EtcdStatus {
+            item.memberStatus().raftAppliedIndex(), item.memberStatus().leader() != 0};
     });
+}
+
+Result<QList<TalosContainer>> toContainers(const machine::ContainersResponse &reply)
+{
+    return onlyItem(reply).transform([](const machine::Container &item) {
+        QList<TalosContainer> containers;
+        for (const machine::ContainerInfo &info : item.containers()) {
+            containers.append(toTalosContainer(info.id_proto(), info.status()));
+        }
+        return containers;
+    });
+}
+
+Async<QStringList> listFileNames(Connection connection, QString folder, std::stop_token stop)
+{
+    machine::ListRequest request;
+    request.setRoot(folder);
+    CASTELLO_CO_TRY(
+        files, callStream<machine::FileInfo>(connection, &Machine::List, request, stop));
+    QStringList names;
+    for (const machine::FileInfo &file : files) {
+        names.append(file.relativeName());
+    }
+    co_return names;
 }
 
 Async<BootstrapOutcome> bootstrapOnce(
@@ -190,7 +216,26 @@ Async<TalosStage> TalosClient::stage(std::stop_token stop) const
 
 Async<QList<Trouble>> TalosClient::troubles(std::stop_token stop) const
 {
-    return askForTroubles(m_connection, stop);
+    return findTroubles(std::make_shared<const TalosClient>(*this), std::move(stop));
+}
+
+Async<QList<TalosContainer>> TalosClient::containers(std::stop_token stop) const
+{
+    machine::ContainersRequest request;
+    request.setNamespace_(u"k8s.io"_s);
+    request.setDriver(1);
+    return call(m_connection, Effect::Reads, &Machine::Containers, request, toContainers, stop);
+}
+
+Async<QList<TalosResource>> TalosClient::resources(
+    TalosResourceType type, std::stop_token stop) const
+{
+    return inspectAll(m_connection, type, std::move(stop));
+}
+
+Async<QStringList> TalosClient::fileNames(QString folder, std::stop_token stop) const
+{
+    return listFileNames(m_connection, std::move(folder), std::move(stop));
 }
 
 Async<QList<TalosService>> TalosClient::services(std::stop_token stop) const
@@ -276,12 +321,11 @@ Async<BootstrapOutcome> TalosClient::bootstrap(std::stop_token stop) const
 
 Async<QList<EtcdMember>> TalosClient::etcdMembers(std::stop_token stop) const
 {
-    return call(m_connection,
-        Effect::Reads,
-        &Machine::EtcdMemberList,
-        machine::EtcdMemberListRequest(),
-        toMembers,
-        stop);
+    machine::EtcdMemberListRequest request;
+    // Otherwise Talos dials the control planes that it knows. Without discovery and without an API
+    // server it knows only the VIP, and the call hangs.
+    request.setQueryLocal(true);
+    return call(m_connection, Effect::Reads, &Machine::EtcdMemberList, request, toMembers, stop);
 }
 
 Async<std::optional<bool>> TalosClient::hasEtcdData(std::stop_token stop) const
@@ -331,9 +375,9 @@ Async<void> TalosClient::etcdDatabase(TakePiece take, std::stop_token stop) cons
     return fetchEtcdDatabase(m_connection, std::move(take), stop);
 }
 
-Async<quint64> TalosClient::etcdIndex(std::stop_token stop) const
+Async<EtcdStatus> TalosClient::etcdStatus(std::stop_token stop) const
 {
-    return call(m_connection, Effect::Reads, &Machine::EtcdStatus, Empty(), toIndex, stop);
+    return call(m_connection, Effect::Reads, &Machine::EtcdStatus, Empty(), toEtcdStatus, stop);
 }
 
 Async<void> TalosClient::uploadEtcd(GivePiece give, std::stop_token stop) const

@@ -28,6 +28,10 @@ public:
     [[nodiscard]] Async<TalosStage> stage(std::stop_token stop) const override;
     [[nodiscard]] Async<QList<Trouble>> troubles(std::stop_token stop) const override;
     [[nodiscard]] Async<QList<TalosService>> services(std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<TalosContainer>> containers(std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<TalosResource>> resources(
+        TalosResourceType type, std::stop_token stop) const override;
+    [[nodiscard]] Async<QStringList> fileNames(QString folder, std::stop_token stop) const override;
     [[nodiscard]] Async<void> log(LogSource source,
         int tail,
         bool follows,
@@ -54,7 +58,7 @@ public:
     [[nodiscard]] Async<void> etcdRemoveMember(quint64 id, std::stop_token stop) const override;
     [[nodiscard]] Async<void> etcdSnapshot(TakePiece take, std::stop_token stop) const override;
     [[nodiscard]] Async<void> etcdDatabase(TakePiece take, std::stop_token stop) const override;
-    [[nodiscard]] Async<quint64> etcdIndex(std::stop_token stop) const override;
+    [[nodiscard]] Async<EtcdStatus> etcdStatus(std::stop_token stop) const override;
     [[nodiscard]] Async<void> uploadEtcd(GivePiece give, std::stop_token stop) const override;
     [[nodiscard]] Async<BootstrapOutcome> restoreEtcd(std::stop_token stop) const override;
     [[nodiscard]] Async<Secret> kubeconfig(std::stop_token stop) const override;

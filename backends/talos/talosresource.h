@@ -35,7 +35,9 @@ constexpr TalosResourceType kSystemDisk {"runtime"_L1, "SystemDisks.block.talos.
 constexpr TalosResourceType kLink {"network"_L1, "LinkStatuses.net.talos.dev"_L1};
 constexpr TalosResourceType kTime {"runtime"_L1, "TimeStatuses.v1alpha1.talos.dev"_L1};
 constexpr TalosResourceType kService {"runtime"_L1, "Services.v1alpha1.talos.dev"_L1};
-constexpr TalosResourceType kStaticPod {"k8s"_L1, "StaticPodStatuses.kubernetes.talos.dev"_L1};
+constexpr TalosResourceType kStaticPod {"k8s"_L1, "StaticPods.kubernetes.talos.dev"_L1};
+constexpr TalosResourceType kStaticPodStatus {
+    "k8s"_L1, "StaticPodStatuses.kubernetes.talos.dev"_L1};
 constexpr TalosResourceType kVolume {"runtime"_L1, "VolumeStatuses.block.talos.dev"_L1};
 constexpr TalosResourceType kExtension {"runtime"_L1, "ExtensionStatuses.runtime.talos.dev"_L1};
 constexpr TalosResourceType kAddresses {"network"_L1, "NodeAddresses.net.talos.dev"_L1};

@@ -169,10 +169,4 @@ Async<Secret> inspectConfig(TalosConnectionPointer connection, std::stop_token s
     co_return Secret(spec.toUtf8());
 }
 
-Async<QList<TalosResource>> inspectStaticPods(
-    TalosConnectionPointer connection, std::stop_token stop)
-{
-    return list(std::move(connection), kStaticPod, std::move(stop));
-}
-
 } // namespace castello

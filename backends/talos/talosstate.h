@@ -34,9 +34,6 @@ using TalosConnectionPointer = std::shared_ptr<const TalosConnection>;
 [[nodiscard]] Async<bool> inspectExtension(
     TalosConnectionPointer connection, QString extension, std::stop_token stop);
 
-[[nodiscard]] Async<QList<TalosResource>> inspectStaticPods(
-    TalosConnectionPointer connection, std::stop_token stop);
-
 [[nodiscard]] Async<QList<TalosResource>> inspectAll(
     TalosConnectionPointer connection, TalosResourceType type, std::stop_token stop);
 /// The active one, as it is served: see unwrappedConfig in model/import. Errors: PermissionDenied

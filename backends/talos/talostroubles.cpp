@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/talos/talostroubles.h"
 
+#include "backends/talos/containers.h"
 #include "backends/talos/grpccall.h"
 #include "machine.qpb.h"
 #include "machine_client.grpc.qpb.h"
@@ -40,8 +41,7 @@ talosapi::machine::LogsRequest logsRequest(const LogSource &source, int tail, bo
     const bool isService = source.kind == LogSource::Kind::Service;
     talosapi::machine::LogsRequest request;
     request.setNamespace_(isService ? u"system"_s : u"k8s.io"_s);
-    request.setId_proto(
-        isService ? source.name : u"%1/%2:%3"_s.arg(source.space, source.pod, source.name));
+    request.setId_proto(talosLogId(source));
     request.setDriver(isService ? 0 : 1);
     request.setFollow(follows);
     request.setTailLines(tail);
@@ -50,26 +50,56 @@ talosapi::machine::LogsRequest logsRequest(const LogSource &source, int tail, bo
 
 /// `pod` is `NAMESPACE/NAME`, or empty for a service.
 Async<Trouble> withLastLogLine(
-    TalosConnectionPointer connection, Trouble trouble, QString pod, std::stop_token stop)
+    MachineApiPointer talos, Trouble trouble, QString pod, std::stop_token stop)
 {
-    const LogSource source {pod.isEmpty() ? LogSource::Kind::Service : LogSource::Kind::Container,
-        {},
-        trouble.part,
-        pod.section(u'/', 0, 0),
-        pod.section(u'/', 1)};
-    QByteArray log; // what never started has none
-    const TakePiece take = [&log](QByteArrayView piece) {
-        log += piece;
-        return Result<void>();
-    };
-    const auto read = co_await streamLog(connection, source, 1, false, take, stop);
-    if (!read && read.error().code == ErrorCode::Cancelled) {
-        co_return std::unexpected(read.error());
+    LogSource source {LogSource::Kind::Service, {}, trouble.part};
+    if (!pod.isEmpty()) {
+        source = {LogSource::Kind::Container,
+            {},
+            trouble.part,
+            pod.section(u'/', 0, 0),
+            pod.section(u'/', 1)};
+        source
+            = (co_await pickContainer(talos, source, ContainerRun::Newest, stop)).value_or(source);
     }
-    if (const QString line = QString::fromUtf8(log).trimmed(); !trouble.words.contains(line)) {
-        trouble.words += u" | "_s + line;
+    CASTELLO_CO_TRY(logged, lastLogLine(talos, source, stop));
+    const QString plain = withPlainTime(logged);
+    const QString line = plain == logged ? plain : plain.section(u' ', 1);
+    if (!trouble.words.contains(line)) {
+        trouble.words += (trouble.words.isEmpty() ? QString() : u" | "_s) + line;
     }
     co_return trouble;
+}
+
+/// Talos has no status of a static pod, or an old one, while no API server runs: the kubelet needs
+/// one to authorise the request. The container runtime still knows which containers have exited.
+Async<QList<Trouble>> stoppedControlPlanePods(
+    MachineApiPointer talos, QList<Trouble> known, std::stop_token stop)
+{
+    const auto listed = co_await talos->containers(stop);
+    if (!listed && listed.error().code == ErrorCode::Cancelled) {
+        co_return std::unexpected(listed.error());
+    }
+    const QList<TalosContainer> containers = listed.value_or(QList<TalosContainer>());
+    QList<Trouble> troubles;
+    for (const QLatin1StringView name : kControlPlanePods) {
+        QList<TalosContainer> own = containers;
+        own.removeIf([name](const TalosContainer &it) {
+            return !it.pod.startsWith(u"kube-system/"_s + name);
+        });
+        if (own.isEmpty() || std::ranges::contains(known, name, &Trouble::part)) {
+            continue;
+        }
+        own.removeIf([name](const TalosContainer &it) { return it.name != name; });
+        if (own.isEmpty()) { // only its sandbox exists while the image is pulled
+            troubles.append({name, u"ContainerCreating"_s, {}});
+        } else if (std::ranges::all_of(own, &TalosContainer::hasExited)) {
+            const Trouble exited {name, u"Error"_s, {}};
+            CASTELLO_CO_TRY(told, withLastLogLine(talos, exited, own.first().pod, stop));
+            troubles.append(told);
+        }
+    }
+    co_return troubles;
 }
 
 } // namespace
@@ -125,15 +155,15 @@ Async<void> streamLog(TalosConnectionPointer connection,
     co_return {};
 }
 
-Async<QList<Trouble>> askForTroubles(TalosConnectionPointer connection, std::stop_token stop)
+Async<QList<Trouble>> findTroubles(MachineApiPointer talos, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(services, askForServices(connection, stop));
-    CASTELLO_CO_TRY(pods, inspectStaticPods(connection, stop));
+    CASTELLO_CO_TRY(services, talos->services(stop));
+    CASTELLO_CO_TRY(pods, talos->resources(talosresource::kStaticPodStatus, stop));
     QList<Trouble> troubles;
     for (const TalosService &service : std::as_const(services)) {
         const auto trouble = service.trouble();
         if (trouble && trouble->words.startsWith(u"Error running")) {
-            CASTELLO_CO_TRY(told, withLastLogLine(connection, *trouble, QString(), stop));
+            CASTELLO_CO_TRY(told, withLastLogLine(talos, *trouble, QString(), stop));
             troubles.append(told);
         } else if (trouble) {
             troubles.append(*trouble);
@@ -141,11 +171,12 @@ Async<QList<Trouble>> askForTroubles(TalosConnectionPointer connection, std::sto
     }
     for (const TalosResource &pod : std::as_const(pods)) {
         for (const Trouble &trouble : containerTroubles(toJson(pod.spec).toObject())) {
-            CASTELLO_CO_TRY(told, withLastLogLine(connection, trouble, pod.id, stop));
+            CASTELLO_CO_TRY(told, withLastLogLine(talos, trouble, pod.id, stop));
             troubles.append(told);
         }
     }
-    co_return troubles;
+    CASTELLO_CO_TRY(exited, stoppedControlPlanePods(talos, troubles, stop));
+    co_return troubles + exited;
 }
 
 } // namespace castello

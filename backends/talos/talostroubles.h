@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/talos/machineapi.h"
 #include "backends/talos/talosstate.h"
 #include "model/health/loglines.h"
 #include "model/plan/trouble.h"
@@ -20,8 +21,7 @@ namespace castello {
     TakePiece take,
     std::stop_token stop);
 
-/// MachineApi::troubles
-[[nodiscard]] Async<QList<Trouble>> askForTroubles(
-    TalosConnectionPointer connection, std::stop_token stop);
+/// MachineApi::troubles, from the other calls of that interface.
+[[nodiscard]] Async<QList<Trouble>> findTroubles(MachineApiPointer talos, std::stop_token stop);
 
 } // namespace castello

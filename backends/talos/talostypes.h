@@ -71,6 +71,22 @@ struct EtcdMember
     friend bool operator==(const EtcdMember &, const EtcdMember &) = default;
 };
 
+/// What one etcd member reports about itself. It needs no quorum for that.
+struct EtcdStatus
+{
+    quint64 appliedIndex = 0; ///< the higher, the newer is its data
+    bool hasLeader = false;
+};
+
+/// A container of a pod. The runtime also lists containers that have exited.
+struct TalosContainer
+{
+    QString pod; ///< `NAMESPACE/NAME`
+    QString name;
+    QString id;
+    bool hasExited = false;
+};
+
 /// When a machine shall take the config that it is sent.
 enum class ApplyTime {
     /// It only says what it would make of it, and the rollback of somebody's `--mode=try` stays

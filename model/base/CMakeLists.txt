@@ -4,6 +4,7 @@ target_sources(castello_model PRIVATE
     diagnostic.cpp
     duration.cpp
     error.cpp
+    printable.cpp
     shellword.cpp
     units.cpp
 )

@@ -239,6 +239,14 @@ enum class AlertProvider { Discord, Slack, MsTeams, GoogleChat, Rocket, Generic 
 /// Entries with such an address begin so: a castle can put no other secret into its cluster.
 inline constexpr QLatin1StringView kAlertsEntryPrefix {"alerts"};
 
+/// Whether a key store entry of this name holds the keys of a bucket or the address of a webhook,
+/// which must not be offered as any other login. Key stores may ignore case.
+[[nodiscard]] inline bool isReservedEntry(const QString &name)
+{
+    return name.startsWith(kBackupsEntryPrefix, Qt::CaseInsensitive)
+        || name.startsWith(kAlertsEntryPrefix, Qt::CaseInsensitive);
+}
+
 /// Where Flux reports what fails.
 struct Alerts
 {

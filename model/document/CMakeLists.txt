@@ -7,6 +7,7 @@ target_sources(castello_model PRIVATE
     editplaces.cpp
     fieldchange.cpp
     patchfiles.cpp
+    realpath.cpp
     textpaths.cpp
     textranges.cpp
 )

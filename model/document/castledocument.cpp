@@ -144,6 +144,7 @@ void CastleDocument::parse()
     m_diagnostics += reading.diagnostics;
     if (m_castle) {
         m_diagnostics += loadPatchFiles(*m_castle, *value, m_fileName);
+        m_diagnostics += checkBundlePath(*m_castle, *value, m_fileName);
         QList<Diagnostic> findings = validate(*m_castle);
         addPositions(findings, *value);
         m_diagnostics += findings;

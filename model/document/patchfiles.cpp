@@ -3,6 +3,7 @@
 #include "model/document/patchfiles.h"
 
 #include "model/base/text.h"
+#include "model/document/realpath.h"
 #include "model/validate/clearsecrets.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
@@ -40,6 +41,11 @@ QList<PatchList> patchListsOf(Castle &castle)
         }
     }
     return lists;
+}
+
+QString boundaryOf(const QString &fileName)
+{
+    return castleBoundary(QFileInfo(fileName).absolutePath());
 }
 
 /// The finding's text; empty when the patch was read.
@@ -98,6 +104,10 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
             }
             QList<Diagnostic> secrets;
             const QString path = QFileInfo(fileName).absoluteDir().filePath(patch.file);
+            if (const auto inside = requireInside(boundaryOf(fileName), path); !inside) {
+                report("patch-file", inside.error().message);
+                continue;
+            }
             if (const QString problem = read(patch, path, secrets); !problem.isEmpty()) {
                 report("patch-file", problem);
             }
@@ -110,6 +120,25 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
         }
     }
     return findings;
+}
+
+QList<Diagnostic> checkBundlePath(
+    const Castle &castle, const YamlValue &document, const QString &fileName)
+{
+    const QString path = QFileInfo(fileName).absoluteDir().filePath(castle.secrets.bundle);
+    const auto inside
+        = fileName.isEmpty() ? Result<void>() : requireInside(boundaryOf(fileName), path);
+    if (inside) {
+        return {};
+    }
+    const QStringList keys {u"secrets"_s, u"bundle"_s};
+    return {{Severity::Error,
+        u"bundle-file"_s,
+        joinYamlPath(keys),
+        positionOfYamlPath(document, keys),
+        inside.error().message,
+        {},
+        {}}};
 }
 
 } // namespace castello

@@ -13,4 +13,8 @@ namespace castello {
 [[nodiscard]] QList<Diagnostic> loadPatchFiles(
     Castle &castle, const YamlValue &document, const QString &fileName);
 
+/// The rule `bundle-file`: the secrets bundle must be inside the castle's repository or folder.
+[[nodiscard]] QList<Diagnostic> checkBundlePath(
+    const Castle &castle, const YamlValue &document, const QString &fileName);
+
 } // namespace castello

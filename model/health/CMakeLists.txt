@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     assess.cpp
+    backuphealth.cpp
     castleevent.cpp
     drill.cpp
     fluxhealth.cpp

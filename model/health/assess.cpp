@@ -53,7 +53,8 @@ QList<HealthItem> assessHealth(const ObservedCastle &seen)
     if (!seen.isDeployed()) {
         return {};
     }
-    QList<HealthItem> all = machineHealth(seen) + storageHealth(seen) + upkeepHealth(seen);
+    QList<HealthItem> all
+        = machineHealth(seen) + storageHealth(seen) + backupHealth(seen) + upkeepHealth(seen);
     if (!seen.kubernetesTrouble) { // else its one line stands for all that it would tell
         all += workloadHealth(seen) + fluxHealth(seen);
     }

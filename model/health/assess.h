@@ -23,6 +23,7 @@ namespace castello {
 
 [[nodiscard]] QList<HealthItem> machineHealth(const ObservedCastle &seen);
 [[nodiscard]] QList<HealthItem> storageHealth(const ObservedCastle &seen);
+[[nodiscard]] QList<HealthItem> backupHealth(const ObservedCastle &seen);
 [[nodiscard]] QList<HealthItem> workloadHealth(const ObservedCastle &seen);
 [[nodiscard]] QList<HealthItem> fluxHealth(const ObservedCastle &seen);
 

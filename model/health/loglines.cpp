@@ -23,17 +23,11 @@ QString LogSource::toString() const
     return QStringList {space, pod, name}.join(u'/');
 }
 
-QString printable(QString line)
+QString withPlainTime(QString line)
 {
-    if (line.contains(u'\x1b')) {
-        static const QRegularExpression sequence(u"\x1b\\[[0-?]*[ -/]*[@-~]"_s); // ECMA-48 CSI
-        line.remove(sequence);
-    }
-    return line.removeIf([](QChar letter) {
-        const char16_t code = letter.unicode();
-        return (code < 0x20 && code != u'\t') || (code >= 0x7f && code < 0xa0)
-            || (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
-    });
+    static const QRegularExpression prefix(
+        uR"(\A(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.\d+)?Z(?: std(?:out|err) [FP](?= |\z))?)"_s);
+    return line.replace(prefix, u"\\1Z"_s);
 }
 
 QStringList LogLines::take(QByteArrayView bytes)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/base/printable.h"
+
 #include <QByteArray>
 #include <QHash>
 #include <QStringList>
@@ -19,6 +21,7 @@ struct LogSource
     QString name {}; ///< of the service or container
     QString space {};
     QString pod {};
+    QString containerId {}; ///< for Talos, which keeps several containers of one name
 
     /// `worker-1`, `worker-1/kubelet`, `blog/blog-5d8f-x7k2p/blog`
     [[nodiscard]] QString toString() const;
@@ -26,8 +29,9 @@ struct LogSource
     friend bool operator==(const LogSource &, const LogSource &) = default;
 };
 
-/// Somebody else's line without what would steer a terminal or turn the text around.
-[[nodiscard]] QString printable(QString line);
+/// Turns `2026-01-05T10:00:00.1234Z stderr F text` into `2026-01-05T10:00:00Z text`. Source: the
+/// kubelet's CRI log format; Go's RFC3339Nano drops trailing zeros.
+[[nodiscard]] QString withPlainTime(QString line);
 
 /// Makes printable lines of a log that comes in pieces, and over several connections.
 class LogLines

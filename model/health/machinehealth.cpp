@@ -111,6 +111,21 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
             {},
             {Text::tr("Its host %1 is offline.").arg(machine.host.host),
                 Text::tr("Bring the host back.")});
+    } else if (seen.hasNoPower(machine) && machine.vm && machine.vm->hasFailedUnderHa) {
+        item.set(State::Failed,
+            u"HaError"_s,
+            {},
+            {Text::tr("The HA manager could not start the VM and no longer tries."),
+                Text::tr(
+                    "“castello events FILE” shows why the start failed. Fix that, set the VM's HA "
+                    "state to disabled, and deploy.")});
+    } else if (machine.vm && machine.vm->isPaused && machine.services.isEmpty()) {
+        item.set(State::Failed,
+            u"Paused"_s,
+            {},
+            {Text::tr("The VM is paused, by a user or after an error of its storage."),
+                Text::tr(
+                    "Check that its storage has free space, then resume the VM at its provider.")});
     } else if (seen.hasNoPower(machine)) {
         item.set(State::Failed, u"Stopped"_s, {}, *diagnose(Trouble {u"VM"_s, u"stopped"_s, {}}));
     } else if (!machine.vm && !isUnseen && !seen.isOffline(machine.host) && !ready.isTrue()) {
@@ -225,6 +240,8 @@ HealthItem serviceItem(
         diagnosisOfService(*trouble));
     item.consequence = name == u"etcd"         ? Text::tr("etcd lacks this member's vote.")
         : name == u"kubelet" || name == u"cri" ? Text::tr("No pod starts on %1.").arg(machine.name)
+        : name == u"kube-apiserver"
+        ? Text::tr("%1 does not serve the Kubernetes API.").arg(machine.name)
         : name == u"ext-iscsid"
         ? Text::tr("Longhorn cannot attach volumes on %1.").arg(machine.name)
         : Text::tr("%1 does without it.").arg(machine.name);

@@ -20,6 +20,17 @@ bool ObservedCastle::isDeployed() const
            });
 }
 
+QDateTime ObservedCastle::createdAt() const
+{
+    QList<ObservedVm> vms;
+    for (const InspectedMachine &machine : machines) {
+        if (machine.vm) {
+            vms.append(*machine.vm);
+        }
+    }
+    return oldestCreation(vms);
+}
+
 bool ObservedCastle::isOffline(const HostRef &host) const
 {
     return !hosts.value(host).isOnline && !providerTroubles.contains(host.provider);

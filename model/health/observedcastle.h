@@ -24,6 +24,8 @@ enum class Watched {
     Volumes,
     LonghornMachines,
     BackupTargets,
+    Backups,
+    RecurringJobs,
     Certificates,
 };
 
@@ -56,11 +58,14 @@ struct ObservedCastle
     QMap<Watched, Error> listTroubles {}; ///< of single kinds too, whose objects are as last seen
     UsageHistory usage {};
     QDateTime lastEtcdSnapshot {}; ///< on this computer
+    QStringList unlistedClaims {}; ///< have a backup, and no entry in the list of volumes
     QMap<QString, int>
         daysOfExports {}; ///< that exported kubeconfigs and talosconfigs have left, by file
 
     /// Whether anything of the castle is there, or may be where nobody can look.
     [[nodiscard]] bool isDeployed() const;
+    /// When its oldest VM was created; invalid if that is not known.
+    [[nodiscard]] QDateTime createdAt() const;
     [[nodiscard]] bool isOffline(const HostRef &host) const;
     /// Its VM is off, or its host is and Talos does not say otherwise. Known long before Kubernetes
     /// misses it.

@@ -22,18 +22,12 @@ QString upkeepRemedy()
 HealthItem snapshotsItem(const ObservedCastle &seen)
 {
     HealthItem item {HealthKind::Etcd, u"snapshots"_s, u"Schedule"_s};
-    const QDateTime &last = seen.lastEtcdSnapshot;
+    const QDateTime born = seen.createdAt();
+    const QDateTime last = seen.lastEtcdSnapshot < born ? QDateTime() : seen.lastEtcdSnapshot;
     item.words = last.isValid()
         ? Text::tr("the last one is of %1")
               .arg(QLocale().toString(last.toLocalTime(), QLocale::ShortFormat))
         : Text::tr("none yet", "snapshot");
-    QDateTime born;
-    for (const InspectedMachine &machine : seen.machines) {
-        if (const auto time
-            = machine.vm && machine.vm->claim ? machine.vm->claim->bornAt : std::nullopt) {
-            born = born.isValid() ? std::min(born, *time) : *time;
-        }
-    }
     const QDateTime from = std::max(last, born); // an invalid time is before all others
     const std::chrono::seconds interval = seen.castle.cluster.etcdSnapshotInterval->length;
     if (!from.isValid() || from.secsTo(seen.now) > 2 * interval.count()) {

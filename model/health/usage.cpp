@@ -41,6 +41,16 @@ qint64 trafficOf(const QJsonValue &network, QStringView direction)
     return sum;
 }
 
+/// The kubelet answers from a cache, so rates need the time of the sample. A time far from ours
+/// comes from a wrong clock.
+qint64 sampleTimeOf(const QJsonValue &stats, const QDateTime &now)
+{
+    const QDateTime told
+        = QDateTime::fromString(stats[u"network"][u"time"].toString(), Qt::ISODate);
+    const bool isPlausible = told.isValid() && std::abs(told.secsTo(now)) < kUsageGapSeconds / 3;
+    return (isPlausible ? told : now).toSecsSinceEpoch();
+}
+
 UsageSeries seriesOf(UsageSeries::Kind kind,
     const QString &name,
     const QJsonValue &stats,
@@ -48,7 +58,7 @@ UsageSeries seriesOf(UsageSeries::Kind kind,
     const QDateTime &now)
 {
     UsageSeries series {kind, printable(name)};
-    UsagePoint point {now.toSecsSinceEpoch(),
+    UsagePoint point {sampleTimeOf(stats, now),
         amountOf(stats[u"cpu"][u"usageNanoCores"]) / 1'000'000,
         amountOf(stats[u"memory"][u"workingSetBytes"]),
         amountOf(disk[u"usedBytes"]),
@@ -105,7 +115,8 @@ std::optional<std::pair<qint64, qint64>> UsageSeries::trafficAt(qsizetype point)
     const UsagePoint &after = points.at(point);
     const qint64 seconds = after.time - before.time;
     const bool wasRestarted = after.received < before.received || after.sent < before.sent;
-    if (seconds <= 0 || seconds > kUsageGapSeconds || wasRestarted) {
+    if (seconds <= 0 || seconds > kUsageGapSeconds || wasRestarted
+        || after.received + after.sent == 0) {
         return std::nullopt;
     }
     return std::pair(

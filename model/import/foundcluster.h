@@ -76,6 +76,7 @@ enum class Fact {
     DiskStorage,
     ImageStorage,
     Template,
+    ImageFactory, ///< its URL, unless it is the public one
 };
 
 struct Told

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/import/importreport.h"
 
+#include "model/base/printable.h"
+
 #include <QStringList>
 
 #include <algorithm>
@@ -13,15 +15,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Files are of others: what they say must not steer a terminal, nor fill it.
-QString printable(QString text)
+QString cellText(QString text)
 {
     constexpr qsizetype kLongestCell = 400;
     if (text.size() > kLongestCell) {
         text = text.first(kLongestCell) + u'…';
     }
-    std::ranges::replace_if(
-        text, [](QChar sign) { return sign.category() == QChar::Other_Control; }, u' ');
-    return text;
+    return printable(text);
 }
 
 } // namespace
@@ -80,11 +80,11 @@ void ImportReport::add(const ImportNote &note)
     }
     m_rows.insert(row, m_notes.size());
     m_notes.append({note.kind,
-        {printable(note.place.source), note.place.line},
-        printable(note.subject),
-        printable(note.reason),
-        printable(note.before),
-        printable(note.after)});
+        {cellText(note.place.source), note.place.line},
+        cellText(note.subject),
+        cellText(note.reason),
+        cellText(note.before),
+        cellText(note.after)});
 }
 
 void ImportReport::leaveOut(const SourcePlace &place, const QString &subject, const QString &reason)

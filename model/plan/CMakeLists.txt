@@ -23,6 +23,7 @@ target_sources(castello_model PRIVATE
     plansummary.cpp
     plantime.cpp
     removalsteps.cpp
+    replicasteps.cpp
     runevent.cpp
     stepchain.cpp
     stepkinds.cpp

@@ -4,8 +4,10 @@
 
 #include "model/base/text.h"
 #include "model/generate/storagemachines.h"
+#include "model/plan/ownership.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/replicasteps.h"
 
 #include <algorithm>
 
@@ -96,7 +98,29 @@ Result<void> requireClearDisks(const PlanDraft &draft, const Machine &machine)
     return failure(ErrorCode::Conflict,
         Text::tr(
             "it cannot be told which data disk of %1 is which after this change; change or add "
-            "one at a time, each with a size of its own, and deploy in between")
+            "one at a time, each with a size of its own, and deploy in between. Detach a disk that "
+            "was added by hand first")
+            .arg(machine.name));
+}
+
+/// A control plane that became a worker would drop out of etcd without leaving it.
+Result<void> requireSameRole(const PlanDraft &draft, const Machine &machine)
+{
+    const ObservedVm vm = draft.ownership.ours.value(machine.id);
+    const auto isTaggedAs = [&](MachineRole role) {
+        return std::ranges::all_of(machineTags(draft.castleId, role),
+            [&vm](const QString &tag) { return vm.tags.contains(tag); });
+    };
+    const bool isWorker = machine.role == MachineRole::Worker;
+    const bool hasOtherRole = isWorker
+        ? draft.world.etcdMembers.contains(machine.name) || isTaggedAs(MachineRole::ControlPlane)
+        : isTaggedAs(MachineRole::Worker);
+    if (!hasOtherRole || isTaggedAs(machine.role) || !mayHoldData(draft, vm)) {
+        return {};
+    }
+    return failure(ErrorCode::Conflict,
+        Text::tr("the role of %1 cannot change while it is deployed. Write the old role again, and "
+                 "add a new group with the other role")
             .arg(machine.name));
 }
 
@@ -260,6 +284,33 @@ void addStart(StepChain &chain, const Machine &machine)
     }
 }
 
+bool disturbsControlPlane(const Machine &machine, const QList<Difference> &differences)
+{
+    return machine.role == MachineRole::ControlPlane
+        && (hasOtherConfig(differences) || remedyOf(differences) >= Remedy::Restart);
+}
+
+/// Checks the control planes that the plan leaves alone. An interrupted deploy may have given one
+/// of them a config whose effect has not shown yet.
+QList<StepId> awaitOtherControlPlanes(
+    PlanDraft &draft, const QList<Machine> &changed, const QList<StepId> &after)
+{
+    const auto disturbs = [&draft](const Machine &it) {
+        return disturbsControlPlane(it, differencesOf(draft, it));
+    };
+    QList<StepId> checks = after;
+    if (std::ranges::none_of(changed, disturbs)) {
+        return checks;
+    }
+    for (const Machine &machine : std::as_const(draft.wanted)) {
+        if (machine.role == MachineRole::ControlPlane && !isChangedInTurn(draft, machine)
+            && !draft.has(stepId(StepKind::AwaitControlPlane, machine.name))) {
+            checks.append(draft.add(makeStep(StepKind::AwaitControlPlane, machine.name), after));
+        }
+    }
+    return checks;
+}
+
 QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> after)
 {
     const QList<Difference> differences = differencesOf(draft, machine);
@@ -272,6 +323,9 @@ QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> 
     const StepId kubernetes = stepId(StepKind::AwaitKubernetes, draft.castle.name);
     after << stepId(StepKind::AwaitTalos, machine.name);
     StepChain chain(draft, machine, after);
+    if (remedy == Remedy::Restart && !isToldLast) {
+        addReplicaWait(draft, chain, machine);
+    }
     if (hasOtherConfig(differences) && !isToldLast) {
         chain.then(StepKind::UpdateConfig);
     }
@@ -287,6 +341,9 @@ QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> 
     }
     if (hasOtherConfig(differences) && isToldLast) {
         chain.then(StepKind::UpdateConfig);
+    }
+    if (disturbsControlPlane(machine, differences)) {
+        chain.then(StepKind::AwaitControlPlane, {kubernetes});
     }
     chain.then(StepKind::AwaitReady, {kubernetes});
     if (isDrained || mayBeCordonedByUs(draft, machine)) {
@@ -327,6 +384,9 @@ Result<void> chooseRemade(PlanDraft &draft)
         return free;
     }
     for (const Machine &machine : std::as_const(draft.wanted)) {
+        if (const auto role = requireSameRole(draft, machine); !role) {
+            return role;
+        }
         if (const auto disks = requireClearDisks(draft, machine); !disks) {
             return disks;
         }
@@ -370,6 +430,9 @@ Result<Plan> planRestart(const Castle &castle,
         chain.then(StepKind::ShutDownVm);
     }
     addStart(chain, *machine);
+    if (machine->role == MachineRole::ControlPlane) {
+        chain.then(StepKind::AwaitControlPlane);
+    }
     chain.then(StepKind::AwaitReady);
     if (isDrained || mayBeCordonedByUs(draft, *machine)) {
         chain.then(StepKind::Uncordon);
@@ -429,6 +492,8 @@ void addChanges(PlanDraft &draft)
     QList<StepId> after = endOfTheRest(draft, changed);
     if (draft.world.isBootstrapped && !draft.world.isKubernetesReachable) {
         after.clear(); // nobody gets ready before they are told where the cluster is reached
+    } else if (draft.world.isBootstrapped) {
+        after = awaitOtherControlPlanes(draft, changed, after);
     }
     for (const Machine &machine : changed) {
         after = draft.isRemade(machine.id) ? remakeOne(draft, machine, after)

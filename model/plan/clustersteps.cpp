@@ -139,10 +139,16 @@ void addReadiness(PlanDraft &draft)
         if (isChangedInTurn(draft, machine) && !draft.isRemade(machine.id)) {
             continue; // it is waited for when it was changed
         }
-        const QList<StepId> after {stepId(StepKind::AwaitKubernetes, draft.castle.name),
+        QList<StepId> after {stepId(StepKind::AwaitKubernetes, draft.castle.name),
             stepId(StepKind::AwaitTalos, machine.name),
             stepId(StepKind::UpdateConfig, machine.name),
             stepId(StepKind::AwaitEtcdMember, machine.name)};
+        if (machine.role == MachineRole::ControlPlane
+            && (draft.has(stepId(StepKind::UpdateConfig, machine.name))
+                || draft.isRemade(machine.id))) {
+            after.append(
+                draft.add(machineStep(draft, StepKind::AwaitControlPlane, machine), after));
+        }
         if (!isUp(draft, machine.id) || !seen.isReady) {
             draft.add(machineStep(draft, StepKind::AwaitReady, machine), after);
         }

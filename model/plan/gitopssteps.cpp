@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/generate/flux/partlists.h"
 #include "model/generate/storagemachines.h"
 
 #include <QSet>
@@ -69,7 +70,8 @@ QStringList partsTakenOut(const PlanDraft &draft)
             = std::ranges::contains(seen.kustomizations, part.name, &ObservedKustomization::name);
         const bool isNew = std::ranges::any_of(seen.changes, [&part](const FileChange &change) {
             return change.kind == FileChange::Kind::Added
-                && change.path.startsWith(part.path + u'/');
+                && (change.path.startsWith(part.path + u'/')
+                    || change.path.section(u'/', -1).startsWith(kOwnListPrefix));
         });
         if (!isThere && !isNew) {
             names.append(part.name);
@@ -176,8 +178,9 @@ void addGitOps(PlanDraft &draft)
         draft.add(makeStep(StepKind::RemoveLonghorn, castle),
             machinesSettled + QList {pushed, connected});
     }
+    const QStringList takenOut = partsTakenOut(draft); // a note says that they are not applied
     for (const FluxPart &part : *kustomizations) {
-        if (!draft.has(connected) && isReady(seen, part.name)) {
+        if (takenOut.contains(part.name) || (!draft.has(connected) && isReady(seen, part.name))) {
             continue;
         }
         QList<StepId> after;
@@ -231,10 +234,11 @@ void addGitOpsNotes(PlanDraft &draft)
                 .arg(unwantedLonghorn(draft)->volumes));
     }
     if (const QStringList taken = partsTakenOut(draft); !taken.isEmpty()) {
-        draft.plan.notes.append(
-            Text::tr("somebody took these parts of the castle out of the workloads repository: %1. "
-                     "Longhorn and Cilium run on without them, and nobody looks after them; put "
-                     "back there what the castle is to have")
+        draft.plan.notes.append(Text::tr(
+            "the workloads repository does not list these Kustomizations of the castle, so the "
+            "deploy does not apply them: %1. If Longhorn or Cilium is installed, it keeps running "
+            "without updates. Add them to the cluster's folder again, or remove the components "
+            "from the castle")
                 .arg(taken.join(", "_L1)));
     }
     addReasonsOfRelease(draft);

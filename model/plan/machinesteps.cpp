@@ -133,6 +133,10 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         change.action = Action::Create;
         change.attributes
             = draft.plannerOf(draft.places.value(machine.id).host).attributesOf(draft, machine);
+        if (vm != nullptr && draft.has(stepId(StepKind::StopVm, machine.name))) {
+            change.reason
+                = Text::tr("its VM exists without a machine config; it is stopped and changed");
+        }
         return change;
     }
     change.action = Action::Update;

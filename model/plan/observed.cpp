@@ -7,6 +7,9 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
+#include <algorithm>
+#include <ranges>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -74,16 +77,6 @@ std::optional<Lease> readLease(const QJsonObject &fields)
     return isReadable && toJson(lease) == fields ? std::optional(lease) : std::nullopt;
 }
 
-/// Where the last line that is not blank starts.
-qsizetype lastLineStart(QStringView description)
-{
-    qsizetype end = description.size();
-    while (end > 0 && description.at(end - 1).isSpace()) {
-        --end;
-    }
-    return description.left(end).lastIndexOf(u'\n') + 1;
-}
-
 } // namespace
 
 bool OwnershipClaim::hasConfig() const
@@ -129,21 +122,9 @@ QString writeOwnershipClaim(const OwnershipClaim &claim)
     return QString::fromUtf8(QJsonDocument(line).toJson(QJsonDocument::Compact));
 }
 
-QString withOwnershipClaim(const QString &description, const OwnershipClaim &claim)
+static std::optional<OwnershipClaim> readClaimLine(const QString &line)
 {
-    QString text = description;
-    if (readOwnershipClaim(text)) {
-        text.truncate(lastLineStart(text));
-    } else if (!text.isEmpty() && !text.endsWith(u'\n')) {
-        text += u'\n';
-    }
-    return text + writeOwnershipClaim(claim);
-}
-
-std::optional<OwnershipClaim> readOwnershipClaim(const QString &description)
-{
-    const auto line = QStringView(description).mid(lastLineStart(description)).trimmed().toUtf8();
-    const QJsonObject object = QJsonDocument::fromJson(line).object();
+    const QJsonObject object = QJsonDocument::fromJson(line.trimmed().toUtf8()).object();
     QJsonObject fields = object.value("castello"_L1).toObject();
     const QJsonValue clone = fields.take("clone"_L1);
     const QJsonValue lease = fields.take("lease"_L1);
@@ -175,6 +156,37 @@ std::optional<OwnershipClaim> readOwnershipClaim(const QString &description)
         return std::nullopt;
     }
     return claim;
+}
+
+std::optional<OwnershipClaim> readOwnershipClaim(const QString &description)
+{
+    const QStringList lines = description.split(u'\n');
+    for (const QString &line : lines | std::views::reverse) {
+        if (auto claim = readClaimLine(line)) {
+            return claim;
+        }
+    }
+    return std::nullopt;
+}
+
+QString withOwnershipClaim(const QString &description, const OwnershipClaim &claim)
+{
+    QStringList lines = description.split(u'\n');
+    const bool hadClaim
+        = lines.removeIf([](const QString &line) { return readClaimLine(line).has_value(); }) > 0;
+    if (!lines.isEmpty() && lines.last().isEmpty() && (!hadClaim || description.endsWith(u'\n'))) {
+        lines.removeLast();
+    }
+    return (lines << writeOwnershipClaim(claim)).join(u'\n');
+}
+
+QDateTime oldestCreation(const QList<ObservedVm> &vms)
+{
+    QList<QDateTime> times; // an invalid time sorts first
+    for (const ObservedVm &vm : vms) {
+        times.append(vm.claim ? vm.claim->bornAt.value_or(QDateTime()) : QDateTime());
+    }
+    return times.isEmpty() ? QDateTime() : std::ranges::min(times);
 }
 
 void ObservedVm::describe(const QString &text)

@@ -10,6 +10,7 @@
 #include "model/versions/kubernetesversions.h"
 #include "model/versions/removedapis.h"
 #include "model/volumes/livingvolumes.h"
+#include "model/volumes/replicas.h"
 
 #include <QDateTime>
 
@@ -65,10 +66,10 @@ struct OwnershipClaim
 [[nodiscard]] QStringList machineTags(const QUuid &castle, MachineRole role);
 /// One line of JSON; the inverse of readOwnershipClaim.
 [[nodiscard]] QString writeOwnershipClaim(const OwnershipClaim &claim);
-/// The description with the claim as its last line, in place of an older claim; a person's own text
-/// before it stays as it is.
+/// The description with the claim as its last line, in place of older claims; a person's own text
+/// stays as it is.
 [[nodiscard]] QString withOwnershipClaim(const QString &description, const OwnershipClaim &claim);
-/// Reads the last line that is not blank, strictly: exactly our keys, of which only `clone`,
+/// Reads the last line that is a claim, strictly: exactly our keys, of which only `clone`,
 /// `lease` and `born` may be missing, canonical UUIDs, names that are DNS labels, a digest that is
 /// empty or 64 hex digits. Anything else is no claim.
 [[nodiscard]] std::optional<OwnershipClaim> readOwnershipClaim(const QString &description);
@@ -91,6 +92,9 @@ struct ObservedVm : Hardware
     bool isRunning = false;
     bool isTemplate = false;
     QString lock; ///< `create`, `clone`, `backup` …; empty = none
+    bool isPaused = false; ///< it counts as running, but executes nothing
+    bool isProtected = false; ///< its provider refuses to destroy it
+    bool hasFailedUnderHa = false; ///< the provider's HA manager no longer starts it
     QString pool; ///< may be empty when not known
     QStringList tags;
     QString description;
@@ -128,6 +132,9 @@ struct ObservedVm : Hardware
     [[nodiscard]] VmRef ref() const { return {host, id}; }
     friend bool operator==(const ObservedVm &, const ObservedVm &) = default;
 };
+
+/// When the oldest of these VMs was created. Invalid if there is none or one does not record it.
+[[nodiscard]] QDateTime oldestCreation(const QList<ObservedVm> &vms);
 
 /// A machine as Talos and Kubernetes tell it; only for machines whose VM is ours.
 struct ObservedMachine
@@ -241,6 +248,7 @@ struct ObservedWorld
     /// kubelet does not tell.
     QMap<QString, QUuid> kubernetesNodes;
     QMap<HostRef, bool> hasImage; ///< whether the castle's image lies on the host's image storage
+    QList<HostRef> hostsReceivingImage {}; ///< it is being written there, or was a moment ago
     /// By provider, names of storages that are the same on every host.
     QMap<QString, QStringList> sharedStorages;
     /// How the host's machines get a disk from an image, never Auto; not there = by import.
@@ -260,6 +268,7 @@ struct ObservedWorld
     QList<ObservedTask> tasks; ///< oldest first; not all, where the token may not see them
     QList<RemovedApiUse> removedApis {}; ///< asked only before an upgrade of Kubernetes
     ObservedVolumes volumes {}; ///< asked only for a plan
+    ObservedReplicas replicas {}; ///< asked only for the plan of a deploy
     friend bool operator==(const ObservedWorld &, const ObservedWorld &) = default;
 };
 

@@ -80,7 +80,7 @@ QString objection(const Candidate &candidate)
             "that its host answers");
     }
     if (!candidate.claim && candidate.hasTag) {
-        return Text::tr("it carries our tag, but its description does not end with our line; "
+        return Text::tr("it carries our tag, but its description lacks our line; "
                         "“castello adopt” writes it again");
     }
     if (!candidate.claim) {

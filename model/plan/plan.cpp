@@ -141,13 +141,33 @@ QString toText(const VolumeChange &change)
 bool Plan::hasChanges() const
 {
     return summary() != PlanSummary() || std::ranges::any_of(steps, [](const Step &step) {
-        return step.kind != StepKind::AwaitReady;
+        return step.kind != StepKind::AwaitReady && step.kind != StepKind::ListVolumes;
     });
+}
+
+bool Plan::onlyListsVolumes() const
+{
+    return steps.size() == 1 && steps.first().kind == StepKind::ListVolumes;
+}
+
+QStringList Plan::lostVolumes() const
+{
+    QStringList names;
+    for (const VolumeChange &volume : volumes) {
+        if (purpose == Purpose::Deploy && volume.fate != VolumeChange::Fate::Restored) {
+            names.append(volume.name);
+        }
+    }
+    return names;
 }
 
 QString summaryText(const Plan &plan)
 {
     const PlanSummary sum = plan.summary();
+    if (plan.onlyListsVolumes()) {
+        return Text::tr(
+            "No changes to the cluster; a deploy would only update the list of volumes.");
+    }
     if (!plan.isEmpty() && !plan.hasChanges()) {
         return Text::tr("No changes; a deploy would only wait for machines to be Ready.");
     }

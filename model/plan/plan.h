@@ -105,6 +105,7 @@ struct Plan
     QStringList notes; ///< translated; disputed VMs and what else a person should know
     QList<VolumeChange> volumes {};
     bool isWithoutData = false; ///< a person waived the last backup: see withoutData
+    bool allowsDataLoss = false; ///< a person accepted lostVolumes; never saved
     friend bool operator==(const Plan &, const Plan &) = default;
 
     /// Replaced machines count in create and in destroy, as in Terraform.
@@ -113,6 +114,10 @@ struct Plan
     [[nodiscard]] bool isEmpty() const { return steps.isEmpty(); }
     /// False also when it would only wait for machines that get Ready again by themselves.
     [[nodiscard]] bool hasChanges() const;
+    /// Whether it changes nothing but the list of volumes beside the castle.
+    [[nodiscard]] bool onlyListsVolumes() const;
+    /// The volumes that a deploy loses as a side effect of removing or recreating machines.
+    [[nodiscard]] QStringList lostVolumes() const;
     [[nodiscard]] const Step *findStep(const StepId &id) const;
 };
 

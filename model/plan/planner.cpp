@@ -12,6 +12,7 @@
 #include "model/plan/plannotes.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/replicasteps.h"
 #include "model/plan/tofusteps.h"
 #include "model/plan/upgradesteps.h"
 #include "model/plan/versionchecks.h"
@@ -158,6 +159,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addLeftoverKubernetesNodes(draft);
     orderSuccessors(draft);
     addChanges(draft);
+    addReplicaCleanup(draft);
     addEtcdSnapshot(draft);
     if (auto upgrades = addUpgrades(draft); !upgrades) {
         return std::unexpected(std::move(upgrades).error());

@@ -125,35 +125,12 @@ void addMachineNotes(PlanDraft &draft)
     }
 }
 
-/// Machines that go and on which Longhorn may keep copies: on its own disks, or on system disks
-/// where the castle has none for it.
-static qsizetype goingWithCopies(const PlanDraft &draft)
-{
-    const bool hasOwnDisks = std::ranges::any_of(draft.wanted,
-        [](const Machine &machine) { return machine.dataDisks.contains(kLonghornVolume); });
-    const QList<MachineId> going = draft.unwanted();
-    return std::ranges::count_if(going, [&](const MachineId &machine) {
-        return draft.findVm(machine)->disks.size() > 1
-            || (!hasOwnDisks && runsWorkloads(draft.castle, recordedRole(draft, machine)));
-    });
-}
-
 void addLossNotes(PlanDraft &draft)
 {
     if (draft.castle.isProtected && draft.plan.summary().destroy > 0) {
         draft.plan.notes.append(
             Text::tr("%1 is protected: this plan is refused until metadata.protected is false")
                 .arg(draft.castle.name));
-    }
-    const auto &longhorn = draft.castle.components.longhorn;
-    const qsizetype going = goingWithCopies(draft);
-    if (draft.plan.purpose == Plan::Purpose::Deploy && longhorn && going >= longhorn->replicas) {
-        draft.plan.notes.append(
-            Text::tr("%1 machines that may hold data are removed in one run, and Longhorn keeps %2 "
-                     "replicas: a volume with all of them there is lost. Remove fewer at a time, "
-                     "and wait until Longhorn has rebuilt")
-                .arg(going)
-                .arg(longhorn->replicas));
     }
 }
 

@@ -56,6 +56,8 @@ public:
     {
         return machine;
     }
+    /// What is destroyed with a VM besides its disks, translated.
+    [[nodiscard]] virtual QStringList lossesOf(const ObservedVm &) const { return {}; }
     /// What a person should know besides the steps.
     virtual void addNotes(PlanDraft &, const QString & /*provider*/) const { }
     /// Takes away what addPreparation made for this castle alone, once its machines are gone.

@@ -6,6 +6,7 @@
 #include "model/generate/storagemachines.h"
 #include "model/plan/drift.h"
 #include "model/plan/etcdmembers.h"
+#include "model/plan/replicasteps.h"
 
 #include <algorithm>
 
@@ -49,10 +50,10 @@ QList<StepId> addRemoval(PlanDraft &draft,
 StepId addWorkerRemoval(PlanDraft &draft, const MachineId &machine, const QList<StepId> &after)
 {
     const QString name = recordedName(draft, machine);
-    QList<StepId> last = after;
+    QList<StepId> last = addReplicaMove(draft, machine, after);
     if (mayBeKubernetesNode(draft, machine, name)) {
         last.append(stepId(StepKind::AwaitKubernetes, draft.castle.name));
-        if (draft.answers(machine)) {
+        if (draft.answers(machine) || isStartedForItsReplicas(draft, machine)) {
             // One at a time, so that what is evicted has somewhere to go.
             last = addRemoval(draft, StepKind::CordonAndDrain, machine, last, {u"drain"_s});
         } else {
@@ -70,9 +71,9 @@ StepId addControlPlaneRemoval(
 {
     const QString name = recordedName(draft, machine);
     const bool isKubernetesNode = mayBeKubernetesNode(draft, machine, name);
-    QList<StepId> last = after;
+    QList<StepId> last = addReplicaMove(draft, machine, after);
     if (isKubernetesNode && runsWorkloads(draft.castle, MachineRole::ControlPlane)
-        && draft.answers(machine)) {
+        && (draft.answers(machine) || isStartedForItsReplicas(draft, machine))) {
         last.append(stepId(StepKind::AwaitKubernetes, draft.castle.name));
         last = addRemoval(draft, StepKind::CordonAndDrain, machine, last, {u"drain"_s});
     }
@@ -144,7 +145,7 @@ void addStopAndDestroy(
 {
     const ObservedVm &vm = *draft.findVm(machine);
     QList<StepId> last = after;
-    if (vm.isRunning) {
+    if (vm.isRunning || isStartedForItsReplicas(draft, machine)) {
         last = {draft.add(makeVmStep(StepKind::StopVm, subject, machine, vm.ref()), last)};
     }
     Step destroy = makeVmStep(StepKind::DestroyVm, subject, machine, vm.ref());
@@ -171,6 +172,7 @@ MachineChange deletionOf(const PlanDraft &draft, const MachineId &machine, const
     for (const auto &[disk, size] : vm.disks.asKeyValueRange()) {
         change.losses.append(Text::tr("everything on disk %1 (%2)").arg(disk, size.toString()));
     }
+    change.losses += draft.plannerOf(vm.host).lossesOf(vm);
     return change;
 }
 

@@ -29,6 +29,7 @@ enum class StepKind {
     AwaitEtcdMember,
     FetchKubeconfig,
     AwaitKubernetes, ///< readyz
+    AwaitControlPlane, ///< the static pods of its current config run, and its API server is steady
     AwaitReady, ///< the Kubernetes node is Ready
     TakeVersions, ///< the castle's file has the versions that were written into Git
     PushWorkloads, ///< the workloads repository has what the castle describes
@@ -37,6 +38,10 @@ enum class StepKind {
     AwaitFlux, ///< one Kustomization is ready at the repository's newest revision
     RemoveLonghorn, ///< with every volume; only where the castle does without it
     KeepCertificates, ///< those of the web outlive the cluster that is destroyed
+    AwaitReplicas, ///< before a restart: the machine's volumes have their replicas elsewhere
+    MoveReplicas, ///< before a machine is destroyed: the same, and Longhorn evicts its replicas
+    ResetLonghornNode, ///< Longhorn uses the disks of a recreated machine, or of one that stays
+    DeleteLonghornNode, ///< of a machine that no longer exists
     CordonAndDrain,
     Uncordon, ///< takes back what we cordoned; what a person cordoned stays so
     SnapshotEtcd, ///< a copy of etcd on this computer, before a control plane is taken away

@@ -7,9 +7,15 @@
 #include <QList>
 #include <QString>
 
+#include <array>
 #include <optional>
 
 namespace castello {
+
+/// The static pods that Talos runs on each control plane.
+inline constexpr std::array kControlPlanePods {QLatin1StringView("kube-apiserver"),
+    QLatin1StringView("kube-controller-manager"),
+    QLatin1StringView("kube-scheduler")};
 
 /// Something below what a step waits for that does not run, in its own words.
 struct Trouble

@@ -81,6 +81,9 @@ void addTalosStage(PlanDraft &draft, const QString &version, QList<StepId> &last
     rollout.onAll(StepKind::PullInstaller, machines);
     for (const Machine &machine : std::as_const(machines)) {
         rollout.on(StepKind::UpgradeTalos, machine);
+        if (machine.role == MachineRole::ControlPlane) {
+            rollout.on(StepKind::AwaitControlPlane, machine);
+        }
         rollout.on(StepKind::AwaitReady, machine);
         rollout.on(StepKind::Uncordon, machine);
     }

@@ -51,6 +51,12 @@ void addRestore(PlanDraft &draft,
         = draft.add(movingStep(StepKind::RestoreVolume, volume.claim, volume.bytes), after);
     draft.plan.volumes.append(
         {volume.claim, volume.bytes, VolumeFate::Restored, volume.backedUpAt});
+    if (isStrictLocal(volume)) {
+        draft.plan.notes.append(Text::tr(
+            "%1 was strict-local. It is restored with the data locality best-effort, because "
+            "Longhorn cannot restore it onto a given machine")
+                .arg(volume.claim));
+    }
     for (const FluxPart &part : parts) {
         if (const StepId ready = stepId(StepKind::AwaitFlux, part.name);
             draft.has(ready) && mayNeed(part, volume.claim)) {
@@ -121,7 +127,17 @@ void addRestores(PlanDraft &draft)
     const StepId connected = stepId(StepKind::ConnectFlux, castle);
     if (due.isEmpty() && !draft.has(connected) && !seen.isTargetAway
         && !seen.list.finalAt.isValid()) {
+        if (seen.isListOutdated()) {
+            draft.add(makeStep(StepKind::ListVolumes, castle), lastSteps(draft.plan));
+        }
         return;
+    }
+    if (const QString &wanted = draft.castle.components.backups->target;
+        !due.isEmpty() && !seen.list.target.isEmpty() && !isSameTarget(seen.list.target, wanted)) {
+        draft.plan.notes.append(Text::tr(
+            "the listed backups were written to %1, but the castle names %2. The restore fails "
+            "unless they were copied there")
+                .arg(seen.list.target, wanted));
     }
     QList<StepId> ready {draft.add(makeStep(StepKind::AwaitBackupTarget, castle),
         {kubernetes, connected, stepId(StepKind::AwaitFlux, u"infra-longhorn"_s)})};
@@ -139,7 +155,7 @@ void addRestores(PlanDraft &draft)
     for (const KeptVolume &volume : std::as_const(due)) {
         addRestore(draft, volume, ready, *parts);
     }
-    if (!due.isEmpty() || seen.list.finalAt.isValid()) {
+    if (!due.isEmpty() || seen.list.finalAt.isValid() || seen.isListOutdated()) {
         draft.add(makeStep(StepKind::ListVolumes, castle), lastSteps(draft.plan));
     }
 }
@@ -164,6 +180,12 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
                 volume.backedUpAt});
             bytes += volume.bytes;
         }
+        if (backsUp && !volume.backingImage.isEmpty()) {
+            draft.plan.notes.append(Text::tr(
+                "%1 uses the backing image %2, which Castello does not back up. The volume can "
+                "be restored only after that image exists in the new cluster")
+                    .arg(volume.name(), volume.backingImage));
+        }
     }
     for (const KeptVolume &volume : isSeen ? seen.awaited() : seen.list.volumes) {
         if (!std::ranges::contains(draft.plan.volumes, volume.claim, &VolumeChange::name)) {
@@ -177,6 +199,9 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
     if (!isSeen) {
         draft.plan.notes.append(
             Text::tr("the cluster does not answer, so that no last backup can be made"));
+    }
+    if (const QString mismatch = seen.targetMismatch(draft.castle); !mismatch.isEmpty()) {
+        draft.plan.notes.append(Text::tr("the last backup is refused: %1").arg(mismatch));
     }
     if (seen.isTargetAway) {
         draft.plan.notes.append(Text::tr(
@@ -192,10 +217,15 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
 Plan withoutData(Plan plan)
 {
     const StepId backedUp = stepId(StepKind::BackUpVolumes, plan.castleName);
-    plan.isWithoutData
-        = plan.steps.removeIf([&backedUp](const Step &step) { return step.id == backedUp; }) > 0;
-    for (Step &step : plan.steps) {
-        step.after.removeOne(backedUp);
+    const auto backup = std::ranges::find(plan.steps, backedUp, &Step::id);
+    plan.isWithoutData = backup != plan.steps.end();
+    if (plan.isWithoutData) { // the earlier backups must still be listed
+        Step listing = makeStep(StepKind::ListVolumes, plan.castleName);
+        listing.after = backup->after;
+        *backup = listing;
+        for (Step &step : plan.steps) {
+            std::ranges::replace(step.after, backedUp, listing.id);
+        }
     }
     for (VolumeChange &volume : plan.volumes) {
         volume.fate = volume.fate == VolumeFate::BackedUp ? fateWithoutBackup(volume.backedUpAt)

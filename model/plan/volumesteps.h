@@ -14,7 +14,7 @@ void addRestores(PlanDraft &draft);
 /// included.
 [[nodiscard]] QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after);
 
-/// The same destroy without its last backup.
+/// The same destroy without its last backup. The backups that exist are still listed.
 [[nodiscard]] Plan withoutData(Plan plan);
 
 } // namespace castello

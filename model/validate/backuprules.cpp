@@ -4,6 +4,7 @@
 #include "model/base/text.h"
 #include "model/castle/machine.h"
 #include "model/validate/rules.h"
+#include "model/volumes/cronline.h"
 
 #include <QRegularExpression>
 #include <QUrl>
@@ -26,30 +27,6 @@ bool isInCastle(const Castle &castle, const QString &url)
         && (*server == castle.cluster.endpoint.vip
             || std::ranges::any_of(machinesOf(castle),
                 [&server](const Machine &it) { return it.address() == *server; }));
-}
-
-bool isCronLine(const QString &text)
-{
-    const QStringList fields = text.split(u' ');
-    constexpr std::array kRanges {
-        std::pair(0, 59), std::pair(0, 23), std::pair(1, 31), std::pair(1, 12), std::pair(0, 6)};
-    if (fields.size() != qsizetype(kRanges.size())) {
-        return false;
-    }
-    static const QRegularExpression form(uR"(\A(?:\*|(\d\d?)(?:-(\d\d?))?)(?:/[1-9]\d?)?\z)"_s);
-    for (size_t i = 0; i < kRanges.size(); ++i) {
-        for (const QString &term : fields.at(qsizetype(i)).split(u',')) {
-            const auto match = form.match(term);
-            const int first
-                = match.hasCaptured(1) ? match.captured(1).toInt() : kRanges.at(i).first;
-            const int last = match.hasCaptured(2) ? match.captured(2).toInt() : first;
-            if (!match.hasMatch() || first < kRanges.at(i).first || last < first
-                || last > kRanges.at(i).second) {
-                return false;
-            }
-        }
-    }
-    return true;
 }
 
 } // namespace
@@ -103,7 +80,7 @@ void checkBackups(const Castle &castle, Findings &findings)
             Text::tr("This must name an entry of the key store that begins with “backups”; "
                      "“castello secret set backups” keeps KEY-ID:SECRET there"));
     }
-    if (!isCronLine(backups.schedule)) {
+    if (!CronLine::parse(backups.schedule)) {
         findings.error("backups-form",
             at(u"schedule"_s),
             Text::tr("This is no schedule; write minute, hour, day, month and weekday as numbers, "

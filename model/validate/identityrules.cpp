@@ -30,9 +30,49 @@ QString sshFormOf(const QString &remote)
                             : QString();
 }
 
+/// Source: git-check-ref-format(1).
+void checkBranch(const QString &key, const QString &branch, Findings &findings)
+{
+    static const QRegularExpression wrong(
+        uR"([\x00-\x20\x7f~^:?*[\\]|\.\.|@\{|//|(?:\A|/)\.|\.lock(?:/|\z)|\A[-/]|[./]\z|\A@?\z)"_s);
+    if (wrong.match(branch).hasMatch()) {
+        findings.error("git-branch",
+            {u"gitops"_s, key, u"branch"_s},
+            Text::tr("“%1” is not a valid name of a Git branch").arg(branch),
+            Text::tr("Write a name without spaces and without “..”, such as main."));
+    }
+}
+
+void checkEntryName(const QString &entry, const QStringList &path, Findings &findings)
+{
+    if (isReservedEntry(entry)) {
+        findings.error("credentials-reserved",
+            path,
+            Text::tr("Key store entries such as “%1” are reserved for backups and alerts")
+                .arg(entry),
+            Text::tr("Store the token under another name. If you did not write this castle, do not "
+                     "trust it."));
+    }
+}
+
+/// These names appear in commands, comments and paths.
+void checkKeyName(const QString &section, const QString &key, Findings &findings)
+{
+    static const QRegularExpression wrong(uR"([\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\]|\A\.*\z)"_s);
+    if (wrong.match(key).hasMatch()) {
+        findings.error("name-form",
+            {section, key},
+            Text::tr(
+                "The name of a provider or network cannot contain slashes or control characters"),
+            Text::tr("Write a name such as home or lan."));
+    }
+}
+
 void checkRemote(const QString &key, const GitRepository &repository, Findings &findings)
 {
     static const QRegularExpression form(uR"(\A(?:ssh|https)://[^\s/]+/\S+\z)"_s);
+    checkBranch(key, repository.branch, findings);
+    checkEntryName(repository.credentials, {u"gitops"_s, key, u"credentials"_s}, findings);
     const QUrl url(repository.remote);
     const bool hasSecret
         = !url.password().isEmpty() || (url.scheme() == u"https" && !url.userName().isEmpty());
@@ -71,7 +111,8 @@ void checkGitFolder(const QString &path, Findings &findings)
 {
     const QString clean = QDir::cleanPath(path);
     if (!path.isEmpty()
-        && (clean.startsWith(u'/') || clean == u"." || (clean + u'/').startsWith("../"_L1))) {
+        && (clean.startsWith(u'/') || clean == u"." || (clean + u'/').startsWith("../"_L1)
+            || clean.split(u'/').contains(u".git", Qt::CaseInsensitive))) {
         findings.error("git-folder",
             {u"gitops"_s, u"workloads"_s, u"path"_s},
             Text::tr("“%1” is no folder within the repository").arg(path),
@@ -125,6 +166,12 @@ void checkNames(const Castle &castle, Findings &findings)
                     .arg(group.key),
                 rule);
         }
+    }
+    for (const QString &key : castle.providers.keys()) {
+        checkKeyName(u"providers"_s, key, findings);
+    }
+    for (const QString &key : castle.networks.keys()) {
+        checkKeyName(u"networks"_s, key, findings);
     }
     if (!isDnsName(castle.cluster.dnsDomain)) {
         findings.error("name-form",
@@ -235,6 +282,11 @@ void checkEmail(const Castle &castle, Findings &findings)
 void checkChallenge(const Castle &castle, Findings &findings)
 {
     const auto &settings = castle.components.certManager;
+    if (settings) {
+        checkEntryName(settings->dnsCredentials,
+            {u"components"_s, u"certManager"_s, u"dnsCredentials"_s},
+            findings);
+    }
     if (settings && settings->challenge != AcmeChallenge::Http
         && settings->dnsCredentials.isEmpty()) {
         findings.error("certificate-challenge",

@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
+    cronline.cpp
     livingvolumes.cpp
+    replicas.cpp
     volumelist.cpp
 )

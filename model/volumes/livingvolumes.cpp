@@ -6,6 +6,7 @@
 #include "model/base/text.h"
 #include "model/providers/porting.h"
 
+#include <QJsonArray>
 #include <QMap>
 #include <QSet>
 
@@ -30,6 +31,7 @@ LivingVolume readLonghornVolume(const QJsonObject &object)
         || (volume.wasRestored && !status[u"restoreInitiated"].toBool());
     volume.hasData = !volume.isRestoring;
     volume.isFaulted = status[u"robustness"] == "faulted"_L1;
+    volume.backingImage = object[u"spec"][u"backingImage"].toString();
     return volume;
 }
 
@@ -71,10 +73,41 @@ bool isBack(const ObservedVolumes &seen, const KeptVolume &kept)
     });
 }
 
+/// Kubernetes's own controllers take any PVC of the right name.
+bool isOwnedByOperator(const QJsonObject &claim)
+{
+    const QJsonArray owners = claim[u"metadata"][u"ownerReferences"].toArray();
+    return std::any_of(owners.begin(), owners.end(), [](const QJsonValue &owner) {
+        return owner[u"apiVersion"].toString().section(u'/', 0, 0).contains(u'.');
+    });
+}
+
+QList<KeptVolume> withoutBackups(QList<KeptVolume> volumes)
+{
+    for (KeptVolume &volume : volumes) {
+        volume.backup.clear();
+        volume.backedUpAt = {};
+    }
+    return volumes;
+}
+
 } // namespace
 
-QList<LivingVolume> livingVolumes(
-    const QList<QJsonObject> &persistentVolumes, const QList<QJsonObject> &longhornVolumes)
+QJsonObject ownMetadataOf(const QJsonObject &claim)
+{
+    QJsonObject annotations = claim[u"metadata"][u"annotations"].toObject();
+    for (const QString &key : annotations.keys()) {
+        if (key.section(u'/', 0, 0).endsWith(u".kubernetes.io")) {
+            annotations.remove(key);
+        }
+    }
+    return {
+        {u"labels"_s, claim[u"metadata"][u"labels"].toObject()}, {u"annotations"_s, annotations}};
+}
+
+QList<LivingVolume> livingVolumes(const QList<QJsonObject> &persistentVolumes,
+    const QList<QJsonObject> &longhornVolumes,
+    const QList<QJsonObject> &claimObjects)
 {
     QMap<QString, LivingVolume> byName;
     for (const QJsonObject &object : longhornVolumes) {
@@ -101,6 +134,15 @@ QList<LivingVolume> livingVolumes(
         claims.insert(volume.claim);
     }
     QList<LivingVolume> volumes = byName.values();
+    for (const QJsonObject &claim : claimObjects) {
+        const QJsonValue metadata = claim[u"metadata"];
+        const auto volume = std::ranges::find(volumes,
+            QString(metadata[u"namespace"].toString() + u'/' + metadata[u"name"].toString()),
+            &LivingVolume::claim);
+        if (volume != volumes.end() && isOwnedByOperator(claim)) {
+            volume->claimMetadata = ownMetadataOf(claim);
+        }
+    }
     for (KeptVolume &volume : volumes) {
         volume = portable(volume);
     }
@@ -156,7 +198,11 @@ VolumeList ObservedVolumes::nextList() const
             && volume.backedUpAt < byClaim[volume.claim].backedUpAt;
         if (!volume.claim.isEmpty() && !volume.isRestoring && !volume.backup.isEmpty()
             && volume.bytes > 0 && !isBehind) {
-            byClaim.insert(volume.claim, volume);
+            KeptVolume entry = volume;
+            if (entry.claimMetadata.isEmpty()) { // the operator may not have adopted the PVC yet
+                entry.claimMetadata = byClaim.value(volume.claim).claimMetadata;
+            }
+            byClaim.insert(volume.claim, entry);
         }
     }
     for (KeptVolume kept : awaited()) {
@@ -167,7 +213,29 @@ VolumeList ObservedVolumes::nextList() const
         kept.isWaiting = true;
         byClaim.insert(kept.claim, kept);
     }
-    return {list.castle, cluster, {}, byClaim.values()};
+    return {list.castle, cluster, {}, byClaim.values(), target.isEmpty() ? list.target : target};
+}
+
+bool ObservedVolumes::isListOutdated() const
+{
+    if (cluster.isEmpty() || (list.cluster == cluster && list.finalAt.isValid())) {
+        return false;
+    }
+    const VolumeList next = nextList();
+    return withoutBackups(next.volumes) != withoutBackups(list.volumes)
+        || (!next.volumes.isEmpty()
+            && (next.cluster != list.cluster || next.target != list.target));
+}
+
+QString ObservedVolumes::targetMismatch(const Castle &castle) const
+{
+    const QString wanted = castle.components.backups.value_or(Backups()).target;
+    return target.isEmpty() || wanted.isEmpty() || isSameTarget(target, wanted)
+        ? QString()
+        : Text::tr(
+              "Longhorn sends backups to %1, but the castle names %2. Deploy the castle first, or "
+              "set components.backups.target back")
+              .arg(target, wanted);
 }
 
 QString displacedText(const Castle &castle, const KeptVolume &volume)

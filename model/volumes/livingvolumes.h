@@ -21,14 +21,19 @@ struct LivingVolume : KeptVolume
     bool hasData = true; ///< which a last backup must save; also before its restore is seen through
     bool isFaulted = false;
     bool wasRestored = false; ///< made from a backup
+    QString backingImage {};
 
     [[nodiscard]] QString name() const { return claim.isEmpty() ? volume : claim; }
     friend bool operator==(const LivingVolume &, const LivingVolume &) = default;
 };
 
 /// By name.
-[[nodiscard]] QList<LivingVolume> livingVolumes(
-    const QList<QJsonObject> &persistentVolumes, const QList<QJsonObject> &longhornVolumes);
+[[nodiscard]] QList<LivingVolume> livingVolumes(const QList<QJsonObject> &persistentVolumes,
+    const QList<QJsonObject> &longhornVolumes,
+    const QList<QJsonObject> &claimObjects = {});
+
+/// The labels and annotations of a PVC, without those that Kubernetes writes.
+[[nodiscard]] QJsonObject ownMetadataOf(const QJsonObject &claim);
 
 /// The list beside the castle, and what the cluster has.
 struct ObservedVolumes
@@ -37,6 +42,7 @@ struct ObservedVolumes
     QString cluster {}; ///< as VolumeList::cluster; empty = it could not be asked
     QList<LivingVolume> living {};
     bool isTargetAway = false;
+    QString target {}; ///< the URL to which Longhorn sends backups now; may be empty
 
     /// Null when no volume has that claim.
     [[nodiscard]] const LivingVolume *holderOf(const QString &claim) const;
@@ -47,6 +53,11 @@ struct ObservedVolumes
     [[nodiscard]] QList<KeptVolume> displaced() const;
     /// What is awaited, and every claim with a backup; not final. Precondition: `cluster` is known.
     [[nodiscard]] VolumeList nextList() const;
+    /// Whether nextList differs from the list in more than the newest backups, which a restore
+    /// finds by itself. False if the cluster could not be asked, or a destroy has closed its list.
+    [[nodiscard]] bool isListOutdated() const;
+    /// Translated: that Longhorn uses another target than the castle names. Empty if it does not.
+    [[nodiscard]] QString targetMismatch(const Castle &castle) const;
     friend bool operator==(const ObservedVolumes &, const ObservedVolumes &) = default;
 };
 

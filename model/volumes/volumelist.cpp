@@ -48,6 +48,9 @@ YamlValue entryOf(const KeptVolume &volume)
     entry.insert(u"persistentVolume"_s, volume.persistentVolume);
     entry.insert(u"persistentVolumeSpec"_s, yamlFromJson(volume.persistentVolumeSpec));
     entry.insert(u"volumeSpec"_s, yamlFromJson(volume.volumeSpec));
+    if (!volume.claimMetadata.isEmpty()) {
+        entry.insert(u"claimMetadata"_s, yamlFromJson(volume.claimMetadata));
+    }
     entry.insert(u"volumeLabels"_s, yamlFromJson(volume.volumeLabels));
     return entry;
 }
@@ -92,7 +95,8 @@ Result<KeptVolume> readEntry(const YamlValue &entry)
         json[u"persistentVolume"].toString(),
         json[u"persistentVolumeSpec"].toObject(),
         json[u"volumeSpec"].toObject(),
-        json[u"volumeLabels"].toObject()});
+        json[u"volumeLabels"].toObject(),
+        json[u"claimMetadata"].toObject()});
     const QJsonValue csi = volume.persistentVolumeSpec[u"csi"];
     const QList<std::pair<QString, bool>> checks {
         {u"claim"_s,
@@ -125,7 +129,8 @@ KeptVolume portable(KeptVolume volume)
     volume.persistentVolumeSpec = withOnly(volume.persistentVolumeSpec,
         u"accessModes capacity csi mountOptions nodeAffinity persistentVolumeReclaimPolicy storageClassName volumeMode"_s);
     volume.volumeSpec = withOnly(volume.volumeSpec,
-        u"accessMode backupBlockSize dataEngine dataLocality diskSelector encrypted frontend "
+        u"accessMode backupBlockSize backupTargetName "
+        u"dataEngine dataLocality diskSelector encrypted frontend "
         u"migratable nodeSelector numberOfReplicas "
         "replicaAutoBalance replicaSoftAntiAffinity replicaZoneSoftAntiAffinity staleReplicaTimeout"_s);
     volume.volumeLabels = withOnly(volume.volumeLabels,
@@ -133,7 +138,37 @@ KeptVolume portable(KeptVolume volume)
             .filter(QRegularExpression(uR"(^recurring-job(-group)?\.longhorn\.io/)"_s))
             .join(u' '));
     volume.volumeLabels.remove(kNoJobsLabel);
+    if (volume.volumeSpec.value(u"backupTargetName") == "default"_L1) {
+        volume.volumeSpec.remove(u"backupTargetName");
+    }
+    volume.claimMetadata = withOnly(volume.claimMetadata, u"annotations labels"_s);
     return volume;
+}
+
+bool isStrictLocal(const KeptVolume &volume)
+{
+    return volume.volumeSpec.value(u"dataLocality") == "strict-local"_L1;
+}
+
+KeptVolume unpinned(KeptVolume volume)
+{
+    if (!isStrictLocal(volume)) {
+        return volume;
+    }
+    QJsonObject csi = volume.persistentVolumeSpec.value(u"csi").toObject();
+    QJsonObject attributes = csi.value(u"volumeAttributes").toObject();
+    attributes[u"dataLocality"] = u"best-effort"_s;
+    volume.volumeSpec[u"dataLocality"] = u"best-effort"_s;
+    csi[u"volumeAttributes"] = attributes;
+    volume.persistentVolumeSpec[u"csi"] = csi;
+    volume.persistentVolumeSpec.remove(u"nodeAffinity");
+    return volume;
+}
+
+bool isSameTarget(QString one, QString other)
+{
+    static const QRegularExpression end(uR"(/+\z)"_s);
+    return one.remove(end) == other.remove(end);
 }
 
 QByteArray writeVolumeList(const VolumeList &list)
@@ -147,6 +182,9 @@ QByteArray writeVolumeList(const VolumeList &list)
         {u"volumes"_s, volumes}});
     if (list.finalAt.isValid()) {
         document.insert(u"final"_s, stampOf(list.finalAt));
+    }
+    if (!list.target.isEmpty()) {
+        document.insert(u"target"_s, list.target);
     }
     document.insert(u"cluster"_s, list.cluster); // last, and so missed in a file that was cut
     return "# The volumes that a deploy restores from their backups. Take an entry out, and its "
@@ -164,7 +202,9 @@ Result<VolumeList> readVolumeList(QByteArrayView text)
     const auto finalAt = timeAt(json, u"final"_s);
     VolumeList list {QUuid::fromString(json[u"castle"].toString()),
         json[u"cluster"].toString(),
-        finalAt.value_or(QDateTime())};
+        finalAt.value_or(QDateTime()),
+        {},
+        json[u"target"].toString()};
     const YamlValue *volumes = document->find(u"volumes");
     const QList<std::pair<QString, bool>> checks {{u"version"_s, json[u"version"] == kListVersion},
         {u"castle"_s, !list.castle.isNull()},

@@ -29,6 +29,15 @@ struct KeptVolume
     QJsonObject persistentVolumeSpec {};
     QJsonObject volumeSpec {};
     QJsonObject volumeLabels {}; ///< that choose its recurring jobs
+    /// `labels` and `annotations` of a PVC that an operator owns; empty for other PVCs. An operator
+    /// such as CloudNativePG adopts a PVC with these, and initialises any other as empty.
+    QJsonObject claimMetadata {};
+
+    /// The name of the BackupTarget object that its backups go to.
+    [[nodiscard]] QString targetName() const
+    {
+        return volumeSpec.value(u"backupTargetName").toString(QStringLiteral("default"));
+    }
     friend bool operator==(const KeptVolume &, const KeptVolume &) = default;
 };
 
@@ -39,11 +48,21 @@ struct VolumeList
     /// When a destroy had backed up everything; invalid while the cluster lives on.
     QDateTime finalAt {};
     QList<KeptVolume> volumes {}; ///< by claim
+    QString target {}; ///< the URL of the backup target; empty in lists of earlier releases
     friend bool operator==(const VolumeList &, const VolumeList &) = default;
 };
 
 /// Without what belongs to one cluster, and what would make it anything but a volume of Longhorn.
 [[nodiscard]] KeptVolume portable(KeptVolume volume);
+
+[[nodiscard]] bool isStrictLocal(const KeptVolume &volume);
+/// Turns a strict-local volume into a best-effort one. Longhorn restores onto any machine and would
+/// pin the replica there, while the PersistentVolume pins the pod to the old machine. Source:
+/// longhorn-manager 1.12.1, volume_restore_controller.go.
+[[nodiscard]] KeptVolume unpinned(KeptVolume volume);
+
+/// Ignores a trailing slash.
+[[nodiscard]] bool isSameTarget(QString one, QString other);
 
 [[nodiscard]] QByteArray writeVolumeList(const VolumeList &list);
 /// Errors: InvalidInput, naming the line.

@@ -37,12 +37,19 @@ class OwnSources(SampleCase):
         self.set("sources.authorities", {server: lab["authority"]})
         self.assertNotIn("Image Factory", self.plan())
 
+        without_template = self.own.read_text()
+        self.set("providers.home.template", "talos")
+        self.bench.run("plan", self.own, *on_lab())  # the lab gets the template that a castle names
+        self.assertNotIn("has no template", self.bench.run("provider", "check", self.own, "--keys", "environment", **self.keys).err)
+        self.own.write_text(without_template)
+
         self.set("sources.authorities", {})
         self.assertIn(lab["factoryUrl"] + "/image/", self.castello("images", "add", self.own).out)
         self.assertIn("is not the file", self.castello("images", "add", self.own, self.own, code=1).err)
         image = self.bench.folder / "nocloud-amd64.qcow2"
         image.write_bytes(b"QFI\xfb" + bytes(1000))
         self.castello("images", "add", self.own, image)
+        self.assertNotIn("Image Factory", self.plan())  # the server is still storing the file
         self.assertEqual([it["needed"] for it in self.castello("images", "list", self.own, "--json").json()["images"]], [True])
 
         self.set("versions.talos", "v1.13.7")

@@ -34,9 +34,18 @@ class RisingWithData(SampleCase):
         self.assertIn("no backup", self.castello("backups").out)
 
         self.ok(self.bench.lab("mishap", "backup-target-full"))
+        self.assertIn("no space left", self.castello("backup", code=1).err)
         refused = self.castello("destroy", "--yes", code=1)
         self.assertRegex(refused.out + refused.err, "nothing was destroyed.*no space left")
         self.ok(self.bench.lab("mishap", "none"))
+        [made] = self.castello("backup", "shop/data", "--json").json()["backups"]
+        self.assertIn(made["name"], self.castello("backups").out)
+
+        original = self.castle.read_text()
+        self.ok(self.bench.run("set", self.castle, "groups.worker.id", "replaced"))
+        self.assertEqual(self.fates(), {"shop/data": "left-at-backup"})
+        self.assertIn("--allow-data-loss", self.castello("deploy", "--yes", code=1).err)
+        self.castle.write_text(original)
         self.castello("destroy", "--yes")
         self.assertEqual(self.fates(), {"shop/data": "restored"})
         self.assertIn("is destroyed", self.castello("backups", code=1).err)

@@ -87,10 +87,11 @@ castello_add_fuzzer(fuzz_fluxdoctor LIBRARY castello_model INPUTS 5000
     SOURCES model/doctor/fluxchecks.cpp model/doctor/fluxdoctor.cpp model/doctor/fluxneeds.cpp model/doctor/fluxorder.cpp
         model/doctor/fluxunits.cpp model/generate/flux/manifestfolder.cpp)
 castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 20000
-    SOURCES model/health/assess.cpp model/health/castleevent.cpp model/health/fluxhealth.cpp model/health/healthitem.cpp
+    SOURCES model/health/assess.cpp model/health/backuphealth.cpp model/health/castleevent.cpp model/health/fluxhealth.cpp model/health/healthitem.cpp
         model/health/healthreport.cpp model/health/loglines.cpp model/health/machinehealth.cpp model/health/observedcastle.cpp
         model/health/storagehealth.cpp model/health/upkeep.cpp model/health/usage.cpp model/health/workloadhealth.cpp model/health/workloads.cpp)
 castello_add_fuzzer(fuzz_volumelist LIBRARY castello_model INPUTS 10000 SOURCES model/volumes/volumelist.cpp)
+castello_add_fuzzer(fuzz_cronline LIBRARY castello_model INPUTS 100000 SOURCES model/volumes/cronline.cpp)
 castello_add_fuzzer(fuzz_knownhosts LIBRARY castello_git INPUTS 1000000
     SOURCES backends/git/knownhosts.cpp)
 castello_add_fuzzer(fuzz_gitconfig LIBRARY castello_git INPUTS 20000

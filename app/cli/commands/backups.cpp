@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
+#include "backends/engine/volumes/backupnow.h"
 #include "backends/engine/volumes/takeback.h"
 #include "model/base/text.h"
 
@@ -20,14 +21,17 @@ Async<int> backups(Arguments arguments, const Console *console, std::stop_token 
     CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
     CASTELLO_CO_TRY(claims, backupsByClaim(site, stop));
     QJsonArray json;
-    for (const auto &[volume, all] : std::as_const(claims)) {
+    for (const auto &[volume, all, foreign] : std::as_const(claims)) {
         console->print(u"%1 (%2)"_s.arg(volume.claim, Mebibytes {volume.bytes >> 20}.toString()));
         QJsonArray lines;
         for (const VolumeBackup &backup : all) {
             console->print(u"  %1  %2"_s.arg(
-                backup.time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"), backup.name));
-            lines.append(QJsonObject {
-                {u"name"_s, backup.name}, {u"time"_s, backup.time.toUTC().toString(Qt::ISODate)}});
+                               backup.time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"), backup.name)
+                + (foreign.contains(backup.name) ? u"  "_s + Text::tr("(may be of another cluster)")
+                                                 : QString()));
+            lines.append(QJsonObject {{u"name"_s, backup.name},
+                {u"time"_s, backup.time.toUTC().toString(Qt::ISODate)},
+                {u"foreign"_s, foreign.contains(backup.name)}});
         }
         if (all.isEmpty()) {
             console->print(u"  "_s + Text::tr("no backup"));
@@ -42,6 +46,40 @@ Async<int> backups(Arguments arguments, const Console *console, std::stop_token 
     }
     console->printJson({{u"volumes"_s, json}});
     co_return 0;
+}
+
+Async<int> backup(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));
+    QString last;
+    const steps::Say say = [console, &last](const QString &condition) {
+        if (std::exchange(last, condition) != condition) {
+            console->note(Text::tr("Waiting for %1", "what a step waits for").arg(condition));
+        }
+    };
+    CASTELLO_CO_TRY(made, backUpNow(site, arguments.positional.value(1), say, stop));
+    QJsonArray json;
+    bool hasFailed = made.gitTrouble.has_value();
+    for (const auto &[claim, result] : std::as_const(made.claims)) {
+        if (result) {
+            console->print(Text::tr("Backed up %1 as %2.").arg(claim, result->name));
+            json.append(QJsonObject {{u"claim"_s, claim},
+                {u"name"_s, result->name},
+                {u"time"_s, result->time.toUTC().toString(Qt::ISODate)}});
+        } else {
+            hasFailed = true;
+            console->note(u"castello: %1: %2"_s.arg(claim, result.error().toString()));
+            json.append(QJsonObject {{u"claim"_s, claim}, {u"error"_s, result.error().toString()}});
+        }
+    }
+    if (made.claims.isEmpty()) {
+        console->print(Text::tr("No claim has a volume of Longhorn."));
+    }
+    if (made.gitTrouble) {
+        console->note(u"castello: "_s + made.gitTrouble->toString());
+    }
+    console->printJson({{u"backups"_s, json}});
+    co_return hasFailed ? 1 : 0;
 }
 
 } // namespace castello::cli

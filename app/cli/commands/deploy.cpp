@@ -61,6 +61,7 @@ Async<int> deploy(Arguments arguments, const Console *console, std::stop_token s
         }
         consent = {false, *std::move(plan)};
     }
+    consent.toDataLoss = arguments.allowsDataLoss;
     CASTELLO_CO_TRY(site, openSite(arguments, *opened, stop));
     introduceCloud(*console, opened->castle, *site);
     CASTELLO_CO_TRY(code, runSite(site, Plan::Purpose::Deploy, consent, console, stop));

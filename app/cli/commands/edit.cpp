@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
+#include "model/base/text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -10,6 +11,27 @@
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Longhorn shows every backup in its folder, so a copy of a castle must not share the original's.
+/// Returns the new target, or an empty string if the castle has no backups.
+Result<QString> giveOwnBackupFolder(CastleDocument &document, const QString &id)
+{
+    const YamlValue all = document.value().value_or(YamlValue());
+    const YamlValue *old = all.find(u"components", u"backups", u"target");
+    if (old == nullptr) {
+        return QString();
+    }
+    const QString folder = old->text().section(u'?', 0, 0);
+    const QString base = folder.endsWith(u'/') ? folder.chopped(1) : folder;
+    const QString target = base + u"/castle-"_s + id.left(8)
+        + (folder.endsWith(u'/') ? u"/"_s : QString()) + old->text().sliced(folder.size());
+    return document.set(u"components.backups.target"_s, target)
+        .transform([&target](const auto &...) { return target; });
+}
+
+} // namespace
 
 Async<int> setValue(Arguments arguments, const Console *console, std::stop_token)
 {
@@ -50,9 +72,16 @@ Async<int> newCastle(Arguments arguments, const Console *console, std::stop_toke
     if (!document) {
         co_return std::unexpected(document.error());
     }
+    // An original without an id was never deployed, so it has no backups.
+    const YamlValue original = document->value().value_or(YamlValue());
+    const bool isCopy = original.find(u"metadata", u"id") != nullptr;
     const QString id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     if (const auto edited = document->set(u"metadata.id"_s, id); !edited) {
         co_return std::unexpected(edited.error());
+    }
+    const auto target = isCopy ? giveOwnBackupFolder(*document, id) : Result<QString>();
+    if (!target) {
+        co_return std::unexpected(target.error());
     }
     if (const auto saved = document->save(path); !saved) {
         co_return std::unexpected(saved.error());
@@ -61,6 +90,12 @@ Async<int> newCastle(Arguments arguments, const Console *console, std::stop_toke
         "Wrote %1 with the identity %2. Change addresses, hosts and storages to yours, then: "
         "castello validate %1")
             .arg(path, id));
+    if (!target->isEmpty()) {
+        console->print(
+            Text::tr("Its backups go to a folder of their own, %1. On NFS or SMB, create "
+                     "that folder before you deploy.")
+                .arg(*target));
+    }
     co_return 0;
 }
 

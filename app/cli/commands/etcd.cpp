@@ -104,6 +104,7 @@ QJsonObject toJson(const EtcdRecovery &recovery)
         wiped.append(machine.name);
     }
     QJsonObject json {{u"wiped"_s, wiped}, {u"lost"_s, QJsonArray::fromStringList(recovery.lost)}};
+    json[u"workersToRestart"_s] = QJsonArray::fromStringList(workersToRestart(recovery));
     if (recovery.survivor) {
         json[u"survivor"_s] = recovery.survivor->name;
     } else {
@@ -169,6 +170,14 @@ Async<int> recover(Arguments arguments, const Console *console, std::stop_token 
     CASTELLO_CO_CHECK(recoverEtcd(recovery, say, stop));
     console->print(Text::tr("etcd is back. “castello deploy” makes the control planes that are "
                             "missing and waits until all is well."));
+    const QStringList workers = workersToRestart(recovery);
+    if (!workers.isEmpty()) {
+        console->print(Text::tr("The workers still cache objects that are newer than the snapshot. "
+                                "After the deploy, restart them one at a time:"));
+    }
+    for (const QString &worker : workers) {
+        console->print(u"  “castello restart FILE %1”"_s.arg(worker));
+    }
     console->printJson(toJson(recovery));
     co_return 0;
 }

@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/writefiles.h"
+#include "model/document/realpath.h"
 #include "model/providers/porting.h"
 
 #include <QDir>
@@ -23,6 +24,11 @@ Async<int> generate(Arguments arguments, const Console *console, std::stop_token
         ? QDir(site->filesFolder).filePath(ownFile(site->castle, u"generated"_s))
         : arguments.output;
     const QString folder = QDir(wanted).absolutePath();
+    if (arguments.output.isEmpty()) { // a clone can contain "generated" as a symbolic link
+        if (const auto inside = requireInside(castleBoundary(site->filesFolder), folder); !inside) {
+            co_return std::unexpected(inside.error());
+        }
+    }
     CASTELLO_CO_TRY(findings, writeFiles(site, folder, console, stop));
     console->printJson({{u"folder"_s, folder},
         {u"leftAlone"_s, QJsonArray::fromStringList(findings.leftAlone)},

@@ -164,7 +164,7 @@ Async<int> logs(Arguments arguments, const Console *console, std::stop_token sto
     if (!source) {
         co_return std::unexpected(source.error());
     }
-    if (arguments.isPrevious && source->kind != LogSource::Kind::Container) {
+    if (arguments.isPrevious && !hasPreviousRun(*source)) {
         co_return failure(ErrorCode::InvalidInput,
             Text::tr("only a container has a previous run; a machine forgets its logs when it "
                      "restarts"));

@@ -43,8 +43,7 @@ void FactBox::setFacts(const QList<InspectorFact> &facts)
         text->setAccessibleName(u"%1: %2"_s.arg(fact.title, fact.text));
         text->setTextFormat(Qt::PlainText);
         text->setWordWrap(true);
-        text->setToolTip(Qt::convertFromPlainText(
-            fact.text, Qt::WhiteSpaceNormal)); // of which a long word may be cut short
+        text->setToolTip(fact.text); // of which a long word may be cut short
         text->setTextInteractionFlags(Qt::TextSelectableByMouse);
         form->addRow(title, text);
     }

@@ -89,7 +89,7 @@ void HealthPanel::filter()
 void HealthPanel::showNews()
 {
     m_summary->setText(monitor().summary());
-    m_summary->setToolTip(Qt::convertFromPlainText(monitor().summary(), Qt::WhiteSpaceNormal));
+    m_summary->setToolTip(monitor().summary());
     m_table->viewport()->update(); // the ages
     showSubject();
 }

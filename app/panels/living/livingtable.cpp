@@ -125,10 +125,7 @@ bool LivingTable::viewportEvent(QEvent *event)
     const QModelIndex cell = indexAt(help->pos());
     const bool isElided
         = cell.isValid() && sizeHintForIndex(cell).width() > columnWidth(cell.column());
-    QToolTip::showText(help->globalPos(),
-        isElided ? Qt::convertFromPlainText(cell.data().toString(), Qt::WhiteSpaceNormal)
-                 : QString(),
-        this);
+    QToolTip::showText(help->globalPos(), isElided ? cell.data().toString() : QString(), this);
     return true;
 }
 

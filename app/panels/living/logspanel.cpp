@@ -207,7 +207,7 @@ void LogsPanel::showState()
               int(std::min<qint64>(m_view->waitingLines(), LogView::kMostLines)))
         : m_remark;
     m_state->setText(text);
-    m_state->setToolTip(Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal));
+    m_state->setToolTip(text);
     m_pause->setText(m_view->isPaused() ? tr("Follow") : tr("Pause"));
     setShown(m_previous, m_wanted && m_wanted->kind == LogSource::Kind::Container, m_choice);
 }

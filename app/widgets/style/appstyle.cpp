@@ -8,6 +8,7 @@
 #include <QApplication>
 #include <QDialog>
 #include <QFile>
+#include <QLabel>
 #include <QPainter>
 #include <QProxyStyle>
 #include <QPushButton>
@@ -33,6 +34,11 @@ public:
     void polish(QWidget *widget) override
     {
         QProxyStyle::polish(widget);
+        // Labels, also in tooltips and message boxes, show text from castles and clusters.
+        if (auto *label = qobject_cast<QLabel *>(widget);
+            label && label->textFormat() == Qt::AutoText) {
+            label->setTextFormat(Qt::PlainText);
+        }
         auto *button = qobject_cast<QPushButton *>(widget);
         if (button != nullptr && qobject_cast<QDialog *>(button->window()) == nullptr) {
             button->setAutoDefault(true);

@@ -188,7 +188,7 @@ void RunCommands::askForConsent(const Plan &plan)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog, plan] {
         LiveState &live = m_workspace->live;
-        if (dialog->plan().isWithoutData && live.isPlanCurrent() && live.plan() == plan) {
+        if (dialog->plan() != plan && live.isPlanCurrent() && live.plan() == plan) {
             live.setPlan(dialog->plan(), m_workspace->run.castle());
         }
         m_workspace->run.carryOut();

@@ -4,6 +4,7 @@
 
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/document/realpath.h"
 #include "model/providers/porting.h"
 
 #include <QDir>
@@ -44,7 +45,9 @@ std::unexpected<Error> notWritable(const QString &folder, const QString &detail 
 
 bool writeSmall(QSaveFile &file, const QByteArray &content)
 {
-    return file.open(QIODevice::WriteOnly) && file.write(content) == content.size()
+    // The folder may be a link to a larger disk, but no file in it may lead elsewhere.
+    return isInside(QFileInfo(file.fileName()).path(), file.fileName())
+        && file.open(QIODevice::WriteOnly) && file.write(content) == content.size()
         && file.commit();
 }
 
@@ -134,6 +137,14 @@ QList<EtcdBackup> etcdBackups(const Site &site)
         }
     }
     std::ranges::stable_sort(backups, std::ranges::greater(), &EtcdBackup::takenAt);
+    return backups;
+}
+
+QList<EtcdBackup> etcdBackupsOf(const Site &site, const QList<ObservedVm> &vms)
+{
+    QList<EtcdBackup> backups = etcdBackups(site);
+    backups.removeIf(
+        [since = oldestCreation(vms)](const EtcdBackup &it) { return it.takenAt < since; });
     return backups;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/engine/sitepointer.h"
+#include "model/plan/observed.h"
 
 #include <QDateTime>
 #include <QUuid>
@@ -41,6 +42,10 @@ struct EtcdBackup
 
 /// Those of this castle that are whole, newest first.
 [[nodiscard]] QList<EtcdBackup> etcdBackups(const Site &site);
+
+/// Those that were taken since the oldest of these VMs was created. Older ones may be of a cluster
+/// that was destroyed.
+[[nodiscard]] QList<EtcdBackup> etcdBackupsOf(const Site &site, const QList<ObservedVm> &vms);
 
 /// Which of them are too many: kept are the ten newest, the last one of each of the last seven days
 /// that have one, and the last one of each run. `backups` are newest first.

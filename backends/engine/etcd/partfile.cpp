@@ -31,7 +31,8 @@ bool isOnDisk(int handle)
 PartFile::~PartFile()
 {
     if (m_isLeft) {
-        m_part.remove();
+        m_part.close(); // its own remove() gives up if the last bytes cannot be written
+        QFile::remove(m_part.fileName());
     }
 }
 

@@ -57,12 +57,28 @@ Async<bool> hasEtcdData(MachineApiPointer talos, std::stop_token stop)
 struct Survey
 {
     bool hasMajority = false;
-    QList<Machine> withData;
+    QList<Machine> withData; ///< they report that their own member has no quorum
     QList<Machine> empty;
-    QList<Machine> silent; ///< their VM runs, and nobody answers
+    QList<Machine> silent; ///< their VM runs, and the state of their member is not known
     QList<Machine> off;
     QStringList lost; ///< their host is down
 };
+
+/// What a machine reports about the quorum of its own member; nothing if it does not say. Talos's
+/// health check of etcd is a read that needs quorum. Source: Talos v1.13.9 services/etcd.go.
+Async<std::optional<bool>> reportsQuorum(MachineApiPointer talos, std::stop_token stop)
+{
+    const auto status = co_await talos->etcdStatus(stop);
+    if (status) {
+        co_return status->hasLeader;
+    }
+    const auto services = (co_await talos->services(stop)).value_or(QList<TalosService>());
+    const auto etcd = std::ranges::find(services, u"etcd"_s, &TalosService::id);
+    if (etcd == services.cend()) {
+        co_return std::nullopt;
+    }
+    co_return etcd->state != u"Running" || etcd->trouble() ? std::optional(false) : etcd->isHealthy;
+}
 
 Async<Survey> lookAtControlPlanes(ClusterPointer cluster, std::stop_token stop)
 {
@@ -94,7 +110,16 @@ Async<Survey> lookAtControlPlanes(ClusterPointer cluster, std::stop_token stop)
         if (!hasData && hasData.error().code == ErrorCode::PermissionDenied) {
             continue; // it waits for its first config
         }
-        (!hasData ? survey.silent : *hasData ? survey.withData : survey.empty).append(machine);
+        if (hasData && !*hasData) {
+            survey.empty.append(machine);
+            continue;
+        }
+        CASTELLO_CO_TRY(hasQuorum, reportsQuorum(talos, stop));
+        if (hasQuorum.value_or(false)) {
+            survey.hasMajority = true;
+            co_return survey;
+        }
+        (hasData && hasQuorum ? survey.withData : survey.silent).append(machine);
     }
     co_return survey;
 }
@@ -131,6 +156,13 @@ Result<void> requireNeed(const Cluster &cluster, const Survey &survey, bool isDe
                      "missing"));
     }
     const qsizetype total = cluster.controlPlanes().size();
+    if (2 * survey.silent.size() > total) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("the state of etcd on %1 is not known, so etcd may still have quorum; nothing "
+                     "was done. Check that this computer reaches port 50000 there. If a machine is "
+                     "lost for good, destroy its VM and run this again")
+                .arg(namesOf(survey.silent)));
+    }
     const qsizetype alive = survey.withData.size() + survey.off.size() + survey.silent.size();
     if (isDecided || 2 * alive <= total) {
         return {};
@@ -155,9 +187,9 @@ Async<Machine> newestOf(ClusterPointer cluster, QList<Machine> machines, std::st
     Machine newest = machines.first();
     quint64 highest = 0;
     for (const Machine &machine : std::as_const(machines)) {
-        const auto index = co_await cluster->runningTalos(machine)->etcdIndex(stop);
-        if (index && *index > highest) {
-            highest = *index;
+        const auto status = co_await cluster->runningTalos(machine)->etcdStatus(stop);
+        if (status && status->appliedIndex > highest) {
+            highest = status->appliedIndex;
             newest = machine;
         }
     }
@@ -177,8 +209,16 @@ Result<void> chooseSource(const Cluster &cluster,
         plan.snapshot = begun->snapshot;
     } else if (!plan.wiped.isEmpty()) {
         return {}; // whoever has the newest data
+    } else if (const auto own = etcdBackupsOf(*cluster.site, cluster.vms.values());
+        !own.isEmpty()) {
+        plan.snapshot = own.first().path;
     } else if (!backups.isEmpty()) {
-        plan.snapshot = backups.first().path;
+        return failure(ErrorCode::NotFound,
+            Text::tr(
+                "no control plane has etcd data. The newest snapshot, %1, is older than every "
+                "machine and may belong to a destroyed cluster. To use it anyway, name it with "
+                "--from")
+                .arg(QDir::toNativeSeparators(backups.first().path)));
     } else {
         return failure(ErrorCode::NotFound,
             Text::tr("no control plane has data of etcd, and no snapshot lies in %1; name one with "
@@ -312,6 +352,14 @@ Async<void> carryOutRecovery(
     if (const auto needed = requireNeed(*cluster, now, true); !needed) {
         co_return std::unexpected(needed.error());
     }
+    for (const Machine &machine : std::as_const(plan.wiped)) {
+        if (std::ranges::contains(now.silent, machine.id, &Machine::id)) {
+            co_return failure(ErrorCode::Conflict,
+                Text::tr(
+                    "%1 no longer reports the state of etcd, so nothing was wiped; run this again")
+                    .arg(machine.name));
+        }
+    }
     if (const auto written = writeRecoveryState(*cluster->site, state); !written) {
         co_return std::unexpected(written.error());
     }
@@ -381,6 +429,18 @@ Async<EtcdRecovery> proposeRecovery(SitePointer site, QString from, std::stop_to
         CASTELLO_CO_TRY(file, EtcdFile::open(cluster->site, plan.snapshot, stop));
     }
     co_return plan;
+}
+
+QStringList workersToRestart(const EtcdRecovery &recovery)
+{
+    QStringList names;
+    for (const Machine &machine : std::as_const(recovery.cluster->machines)) {
+        if (machine.role == MachineRole::Worker && !recovery.survivor
+            && recovery.cluster->vms.value(machine.id).isRunning) {
+            names.append(machine.name);
+        }
+    }
+    return names;
 }
 
 Async<void> recoverEtcd(EtcdRecovery recovery, Say say, std::stop_token stop)

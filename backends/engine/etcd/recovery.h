@@ -35,6 +35,11 @@ struct EtcdRecovery
 [[nodiscard]] Async<EtcdRecovery> proposeRecovery(
     SitePointer site, QString from, std::stop_token stop);
 
+/// The workers that have seen a newer state than the snapshot. Talos restores etcd without raising
+/// its revision, so their watches miss changes until they restart. Source:
+/// kubernetes/kubernetes#118501.
+[[nodiscard]] QStringList workersToRestart(const EtcdRecovery &recovery);
+
 /// Does it. Killed at any moment it goes on when it is proposed and carried out again: what is
 /// taken from a machine is kept beside the castle before that is wiped. `say` names what is waited
 /// for. Precondition: the journal is taken. Errors: as takeLease, saveEtcdData; Timeout.

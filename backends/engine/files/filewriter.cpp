@@ -4,6 +4,7 @@
 
 #include "backends/secrets/sops/sops.h"
 #include "model/base/text.h"
+#include "model/document/realpath.h"
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
@@ -92,6 +93,9 @@ Result<QStringList> writeGeneratedFiles(
     QStringList changed;
     for (const GeneratedFile &file : files) {
         const QString path = QDir(folder).filePath(writtenPath(file));
+        if (const auto inside = requireInside(folder, path); !inside) {
+            return std::unexpected(inside.error());
+        }
         const auto previous = readIfThere(path);
         const auto wanted = encryptFile(file, previous, encryption);
         if (!wanted) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/files/generatedfolder.h"
 
+#include "model/document/realpath.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QSet>
@@ -32,13 +34,13 @@ QByteArray textOf(const QString &path)
 }
 
 /// Lines that name a file outside the folder are passed over.
-Sums readSums(const QString &list)
+Sums readSums(const QDir &root, const QString &list)
 {
     Sums sums;
-    for (const QByteArray &line : textOf(list).split('\n')) {
+    for (const QByteArray &line : textOf(root.filePath(list)).split('\n')) {
         const qsizetype gap = line.indexOf("  ");
         const QString path = QString::fromUtf8(line.mid(gap + 2));
-        if (gap > 0 && QDir::isRelativePath(path) && !QDir::cleanPath(path).startsWith(".."_L1)) {
+        if (gap > 0 && QDir::isRelativePath(path) && isInside(root.path(), root.filePath(path))) {
             sums.emplace(path, line.first(gap));
         }
     }
@@ -60,7 +62,7 @@ QSet<QString> pathsOfOtherCastles(const QDir &root, const QString &ourList)
     QSet<QString> paths;
     for (const QString &name : QDir(root.filePath(kLists)).entryList({u"*.sha256"_s})) {
         if (kLists + name != ourList) {
-            for (const auto &[path, sum] : readSums(root.filePath(kLists + name))) {
+            for (const auto &[path, sum] : readSums(root, kLists + name)) {
                 paths.insert(path);
             }
         }
@@ -77,7 +79,7 @@ Result<FolderFindings> updateGeneratedFolder(const QString &folder,
 {
     const QDir root(folder);
     const QString list = writtenListOf(castle);
-    const Sums before = readSums(root.filePath(list));
+    const Sums before = readSums(root, list);
     Sums after;
     QList<GeneratedFile> ours;
     QSet<QString> wantedPaths;
@@ -85,6 +87,9 @@ Result<FolderFindings> updateGeneratedFolder(const QString &folder,
     for (const GeneratedFile &file : files) {
         const QString path = writtenPath(file);
         wantedPaths.insert(path);
+        if (const auto inside = requireInside(folder, root.filePath(path)); !inside) {
+            return std::unexpected(inside.error()); // before anything is written
+        }
         const bool isThere = root.exists(path);
         const QByteArray present = textOf(root.filePath(path));
         const bool isOurs = !isThere || before.contains({path, sumOf(present)});
@@ -131,7 +136,7 @@ QString writtenListOf(const QUuid &castle)
 bool isAsWritten(const QString &folder, const QUuid &castle, const QString &path)
 {
     const QDir root(folder);
-    return readSums(root.filePath(writtenListOf(castle)))
+    return readSums(root, writtenListOf(castle))
         .contains({path, sumOf(textOf(root.filePath(path)))});
 }
 

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/files/sitesecrets.h"
 
+#include "backends/engine/files/ownfiles.h"
 #include "backends/engine/site.h"
 #include "backends/engine/upkeep/exports.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
+#include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
 #include "model/providers/porting.h"
 
@@ -94,6 +96,9 @@ Async<bool> loadAccess(SitePointer site, std::stop_token stop)
     if (site->hasAccess()) {
         co_return true;
     }
+    if (const auto own = requireOwnFiles(*site); !own) {
+        co_return std::unexpected(own.error());
+    }
     if (!QFileInfo::exists(bundlePath(*site))) {
         co_return false;
     }
@@ -116,6 +121,9 @@ Async<bool> ensureAccess(SitePointer site, std::stop_token stop)
     if (site->hasAccess()) {
         co_return false;
     }
+    if (const auto own = requireOwnFiles(*site); !own) {
+        co_return std::unexpected(own.error());
+    }
     CASTELLO_CO_TRY(identities, identitiesOf(site, stop));
     if (identities.isEmpty()) {
         co_return noIdentity(*site);
@@ -129,11 +137,17 @@ Async<bool> ensureAccess(SitePointer site, std::stop_token stop)
     if (const auto taken = take(*site, ensured.bundle); !taken) {
         co_return std::unexpected(taken.error());
     }
+    if (ensured.wasMade) {
+        rememberOwnBundle(*site);
+    }
     co_return ensured.wasMade;
 }
 
 Async<void> adoptSecrets(SitePointer site, SecretsBundle bundle, std::stop_token stop)
 {
+    if (const auto own = requireOwnFiles(*site); !own) {
+        co_return std::unexpected(own.error());
+    }
     CASTELLO_CO_TRY(identities, identitiesOf(site, stop));
     if (identities.isEmpty()) {
         co_return noIdentity(*site);
@@ -172,6 +186,13 @@ Async<FileEncryption> encryptionOf(SitePointer site, std::stop_token stop)
     const auto recipients = recipientsOf(*site, identities);
     if (!recipients) {
         co_return std::unexpected(recipients.error());
+    }
+    if (!site->isLab
+        && !isSopsFileFor(bundlePath(*site), site->castle.secrets.operators).value_or(true)) {
+        CASTELLO_CO_TRY(hasAccess, loadAccess(site, stop));
+        if (const auto own = hasAccess ? requireOwnBundle(*site) : Result<void>(); !own) {
+            co_return std::unexpected(own.error());
+        }
     }
     co_return FileEncryption {*recipients, identities, QDateTime::currentDateTimeUtc()};
 }

@@ -8,6 +8,7 @@
 #include "backends/engine/site.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "model/base/text.h"
+#include "model/document/realpath.h"
 #include "model/generate/tofu/tofuvariables.h"
 #include "model/import/terraform/ownproject.h"
 
@@ -50,6 +51,10 @@ QString usualTofuFolder(const Site &site)
 Async<TofuExport> writeTofu(ClusterPointer cluster, QString folder, std::stop_token stop)
 {
     const SitePointer site = cluster->site;
+    if (const auto inside = requireInside(castleBoundary(site->filesFolder), folder);
+        !inside && folder == usualTofuFolder(*site)) { // any other is the user's own choice
+        co_return std::unexpected(inside.error());
+    }
     CASTELLO_CO_CHECK(loadRegistryLogins(site));
     auto files = tofuFilesOf(*cluster);
     if (!files) {

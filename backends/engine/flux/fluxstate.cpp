@@ -6,6 +6,7 @@
 #include "backends/engine/flux/examination.h"
 #include "backends/engine/flux/inventory.h"
 #include "backends/engine/flux/longhorn.h"
+#include "backends/engine/flux/plantedsecrets.h"
 #include "backends/engine/site.h"
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
@@ -293,6 +294,7 @@ Async<void> observeGitOps(ClusterPointer cluster,
             seen.trouble
                 = Text::tr("Flux could not be checked: %1").arg(observed.error().toString());
         }
+        CASTELLO_CO_CHECK(observePlantedSecrets(cluster, &seen, stop));
     }
     // Nothing that lives is held up by a repository that is away; before there is anything, what is
     // wrong with it must come to light first.

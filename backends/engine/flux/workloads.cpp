@@ -7,6 +7,7 @@
 #include "model/document/castledocument.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/generate/flux/partlists.h"
 #include "model/generate/flux/renovate.h"
 #include "model/providers/porting.h"
 #include "model/yaml/yamlpath.h"
@@ -155,11 +156,18 @@ Async<WorkloadsUpdate> prepareWorkloads(
     overruled.removeIf([&site](const VersionChange &change) { // raised once more since the plan
         return std::ranges::contains(site->takenVersions, change.key, &VersionChange::key);
     });
-    const GeneratedTree tree {generatorIdOf(site->castle, site->castleId),
+    RepositoryState repository {files.generated, files.branch, {}};
+    GeneratedTree tree {generatorIdOf(site->castle, site->castleId),
         site->castle.name,
-        *made,
+        besideUsersLists(site->castle, *made, repository),
         generatedWithVersionsOfGit(site->castle, files, overruled)};
     CASTELLO_CO_TRY(update, prepareUpdate(*site->workloads, tree, site->now()));
+    repository.conflicts = update.keptByHand;
+    if (const auto moved = besideUsersLists(site->castle, *made, repository); moved != tree.files) {
+        tree.files = moved;
+        CASTELLO_CO_TRY(beside, prepareUpdate(*site->workloads, tree, site->now()));
+        update = beside;
+    }
     co_return WorkloadsUpdate {update, overruled};
 }
 

@@ -35,6 +35,14 @@ Async<bool> measure(LookoutPointer lookout, QString machine, std::stop_token sto
         } else {
             series.items = seen.itemsIn(series.name.section(u'/', 0, 0));
         }
+        if (series.kind == UsageSeries::Kind::Pod
+            && seen.objects.value(Watched::Pods)
+                .value(series.name)
+                .value(u"spec")[u"hostNetwork"]
+                .toBool()) {
+            UsagePoint &point = series.points.last();
+            point.received = point.sent = 0; // these are the machine's
+        }
         series.items += seen.machines.value(machine).items;
         addUsage(seen.usage, series);
     }
@@ -60,8 +68,11 @@ Async<void> lookAtTasks(LookoutPointer lookout, QDateTime since, std::stop_token
         }
         const auto tasks = co_await provider->endedTasks(hosts, since, stop);
         for (const EndedTask &task : tasks.value_or(QList<EndedTask>())) {
+            // An earlier VM may have had the same id. The provider's clock may be a little behind.
+            constexpr int kClockSkewSeconds = 60;
+            const auto vm = byVm.value(task.subject).vm;
             if (task.subject.isEmpty()
-                || byVm.contains(task.subject)) { // other VMs are none of ours
+                || (vm && task.startedAt.addSecs(kClockSkewSeconds) >= oldestCreation({*vm}))) {
                 const InspectedMachine about = byVm.value(
                     task.subject, {task.host.toString(), {hostPath(task.host)}, false, task.host});
                 const QString text = task.who + u' ' + task.text;
@@ -111,6 +122,9 @@ HealthNews digest(Lookout &lookout)
 Async<HealthNews> firstNews(LookoutPointer lookout, std::stop_token stop)
 {
     const QDateTime now = lookout->site->now();
+    if (lookout->report.time < lookout->seen.createdAt()) { // the report is of an earlier cluster
+        lookout->report = {};
+    }
     lookout->seen.usage = lookout->records.readUsage(now);
     if (lookout->seen.isDeployed()) {
         auto tasks = lookAtTasks(lookout, now.addDays(-7), stop);

@@ -3,6 +3,7 @@
 #include "backends/engine/health/logreader.h"
 
 #include "backends/engine/site.h"
+#include "backends/talos/containers.h"
 #include "model/base/text.h"
 #include "model/health/assess.h"
 
@@ -26,18 +27,6 @@ LogSource atTalos(const LogSource &source)
         : source;
 }
 
-/// `2026-01-05T10:00:00.123456789Z text` → `2026-01-05T10:00:00Z text`
-void dropFractions(QStringList &lines)
-{
-    constexpr qsizetype kPoint = 19;
-    constexpr qsizetype kZone = 29;
-    for (QString &line : lines) {
-        if (line.size() > kZone && line.at(kPoint) == u'.' && line.at(kZone) == u'Z') {
-            line.remove(kPoint, kZone - kPoint);
-        }
-    }
-}
-
 Async<void> readOnce(LookoutPointer lookout,
     LogOrder order,
     std::function<void(QByteArrayView)> take,
@@ -58,7 +47,13 @@ Async<void> readOnce(LookoutPointer lookout,
         take(piece);
         return Result<void>();
     };
-    co_return co_await (*talos)->log(atTalos(order.source), order.tail, order.follows, pass, stop);
+    LogSource source = atTalos(order.source);
+    if (source.kind == LogSource::Kind::Container) {
+        const ContainerRun run = order.isPrevious ? ContainerRun::Previous : ContainerRun::Newest;
+        CASTELLO_CO_TRY(picked, pickContainer(*talos, source, run, stop));
+        source = picked;
+    }
+    co_return co_await (*talos)->log(source, order.tail, order.follows, pass, stop);
 }
 
 std::unexpected<Error> noSuchLog(
@@ -92,6 +87,11 @@ Async<void> readKernelTail(LookoutPointer lookout,
 }
 
 } // namespace
+
+bool hasPreviousRun(const LogSource &source)
+{
+    return atTalos(source).kind == LogSource::Kind::Container;
+}
 
 Result<LogSource> findLog(const ObservedCastle &seen, const QString &name)
 {
@@ -138,7 +138,7 @@ Async<void> readLog(
     int attempt = 0;
     const auto tell = [&](QStringList lines) {
         if (!lines.isEmpty()) {
-            dropFractions(lines);
+            std::ranges::transform(lines, lines.begin(), withPlainTime);
             attempt = 0;
             listener.onLines(lines);
         }

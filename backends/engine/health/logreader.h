@@ -11,6 +11,9 @@ namespace castello {
 /// tells what is wrong with it), or `NAMESPACE/POD/CONTAINER`. Errors: as findWorkload.
 [[nodiscard]] Result<LogSource> findLog(const ObservedCastle &seen, const QString &name);
 
+/// Whether LogOrder::isPrevious can apply: to containers, including those of static pods.
+[[nodiscard]] bool hasPreviousRun(const LogSource &source);
+
 struct LogListener
 {
     std::function<void(const QStringList &lines)> onLines;

@@ -11,6 +11,7 @@
 #include "backends/kubernetes/kubernetesstreams.h"
 #include "model/base/text.h"
 #include "model/edit/itempath.h"
+#include "model/health/assess.h"
 
 #include <algorithm>
 
@@ -175,6 +176,25 @@ bool isOther(const Lookout &lookout, const InspectedMachine &machine)
                 != lookout.seen.providerTroubles.contains(provider));
 }
 
+/// A watch stays silent when its server loses power. Once half of the control planes have, the
+/// objects seen so far count as outdated until the API answers again.
+void doubtObjectsWithoutQuorum(ObservedCastle &seen)
+{
+    const QStringList members = etcdVotes(seen).members;
+    const auto lost = std::ranges::count_if(members, [&seen](const QString &name) {
+        const InspectedMachine machine = seen.machines.value(name);
+        return seen.hasNoPower(machine)
+            || (!machine.vm && machine.services.isEmpty()
+                && !seen.providerTroubles.contains(machine.host.provider));
+    });
+    if (lost > 0 && 2 * lost >= members.size() && !seen.kubernetesTrouble) {
+        seen.kubernetesTrouble
+            = failure(ErrorCode::Unreachable, Text::tr("Too few control planes are running."))
+                  .error();
+        seen.listTroubles.insert(Watched::KubernetesNodes, *seen.kubernetesTrouble);
+    }
+}
+
 } // namespace
 
 Lookout::Lookout(SitePointer where)
@@ -232,7 +252,6 @@ Async<LookoutPointer> inspect(SitePointer site, std::stop_token stop)
                      "file from Git")
                 .arg(bundlePath(*site)));
     }
-    lookAtUpkeep(*site, lookout->seen);
     CASTELLO_CO_CHECK(lookAtObjects(lookout, Watched::KubernetesNodes, stop));
     auto machines = lookAtMachines(lookout, lookout->seen.machines.keys(), stop);
     const QList<Watched> rest
@@ -241,6 +260,7 @@ Async<LookoutPointer> inspect(SitePointer site, std::stop_token stop)
         return lookAtObjects(lookout, kind, stop);
     });
     CASTELLO_CO_CHECK(std::move(machines));
+    lookAtUpkeep(*site, lookout->seen);
     co_return unlessStopped(stop).transform([&lookout] { return lookout; });
 }
 
@@ -277,6 +297,9 @@ Async<QStringList> lookAtProviders(LookoutPointer lookout, std::stop_token stop)
                 });
     });
     seen.providerTroubles = troubles;
+    if (!others.isEmpty()) {
+        doubtObjectsWithoutQuorum(seen);
+    }
     QStringList names;
     std::ranges::transform(others, std::back_inserter(names), &InspectedMachine::name);
     co_return names;

@@ -188,12 +188,20 @@ Async<Prepared> prepareRestore(LookoutPointer lookout, Operation operation, std:
     const QString &claim = operation.target;
     CASTELLO_CO_TRY(order, proposeTakeBack(lookout->site, claim, operation.when, stop));
     const QString time = QLocale().toString(order.backup.time.toLocalTime(), QLocale::ShortFormat);
-    const OperationPlan told {Text::tr("Take %1 back to %2", "claim, time").arg(claim, time),
+    OperationPlan told {Text::tr("Take %1 back to %2", "claim, time").arg(claim, time),
         {Text::tr("Restore %1 into a new volume, while its pods run on").arg(order.backup.name),
             Text::tr("Make the claim anew for that volume, and restart its pods")},
         {Text::tr("The application no longer sees what was written since. That stays in the volume "
                   "%1, until you delete it or destroy the castle.")
                 .arg(order.volume.volume)}};
+    if (order.isForeign) {
+        told.consequences << Text::tr(
+            "This backup may come from another cluster that uses the same backup target.");
+    }
+    if (isStrictLocal(order.volume)) {
+        told.consequences << Text::tr(
+            "The new volume has the data locality best-effort instead of strict-local.");
+    }
     co_return Prepared {
         .told = told, .items = lookout->seen.itemsIn(claim.section(u'/', 0, 0)), .restore = order};
 }

@@ -64,8 +64,11 @@ QList<PlannedAddress> plannedAddresses(const Cluster &cluster, const Plan &plan)
             planned.append({machine->address(), subject, machine->name});
         }
     }
-    if (!std::ranges::contains(plan.steps, StepKind::Bootstrap, &Step::kind)) {
-        return planned; // the cluster lives, and these are its own
+    const bool hasConfiguredMachine = std::ranges::any_of(
+        cluster.vms, [](const ObservedVm &vm) { return vm.claim && vm.claim->hasConfig(); });
+    if (hasConfiguredMachine
+        || !std::ranges::contains(plan.steps, StepKind::Bootstrap, &Step::kind)) {
+        return planned; // the cluster's own machines may hold the shared addresses
     }
     if (hasAssignedAddresses(cluster.castle)) {
         return planned; // its network is not the one that this computer is on

@@ -41,7 +41,11 @@ Async<QList<Diagnostic>> preflight(ClusterPointer cluster, Plan plan, std::stop_
         }
     }
     checks.push_back(checkAddresses(cluster, plan, stop));
-    checks.push_back(checkImage(cluster->site, plan, stop));
+    Plan fetching = plan; // an image that is arriving needs no Image Factory
+    fetching.steps.removeIf([&cluster](const Step &step) {
+        return step.host && cluster->world.hostsReceivingImage.contains(*step.host);
+    });
+    checks.push_back(checkImage(cluster->site, fetching, stop));
     checks.push_back(checkSecrets(cluster, plan, stop));
     QList<Diagnostic> findings;
     std::optional<Error> error;

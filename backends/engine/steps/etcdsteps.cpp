@@ -61,21 +61,77 @@ Async<EtcdKnowledge> askAboutEtcd(ClusterPointer cluster, std::stop_token stop)
     co_return knowledge;
 }
 
-/// A snapshot that was taken while machines lived that still do, though no control plane has data
-/// any more: their cluster can come back. Those of earlier lives are older than every machine.
-std::optional<QDateTime> lostClusterSince(const Cluster &cluster)
+/// The workers that were configured before this run.
+struct WorkerHistory
 {
-    std::optional<QDateTime> oldest;
-    for (const ObservedVm &vm : cluster.vms) {
-        const auto claim = vm.claim;
-        if (claim && claim->hasConfig() && claim->bornAt) {
-            oldest = oldest ? std::min(*oldest, *claim->bornAt) : *claim->bornAt;
+    QString joined; ///< one that has been a node of a cluster, if any
+    QString silent; ///< one that is older than every control plane and does not answer, if any
+};
+
+/// A kubelet gets its client certificate from an API server, so the file shows that a cluster
+/// existed. Source: Talos v1.13.9 pkg/machinery/constants, KubeletPKIDir.
+Async<WorkerHistory> askWorkers(ClusterPointer cluster, std::stop_token stop)
+{
+    QList<ObservedVm> controlPlanes;
+    for (const Machine &machine : cluster->controlPlanes()) {
+        if (cluster->vms.contains(machine.id)) {
+            controlPlanes.append(cluster->vms.value(machine.id));
         }
     }
-    const QList<EtcdBackup> backups = oldest ? etcdBackups(*cluster.site) : QList<EtcdBackup>();
-    return !backups.isEmpty() && backups.first().takenAt > *oldest
-        ? std::optional(backups.first().takenAt)
-        : std::nullopt;
+    WorkerHistory history;
+    for (const auto &[id, vm] : std::as_const(cluster->ownership.ours).asKeyValueRange()) {
+        const Machine *machine = cluster->findMachine(id);
+        const auto address = cluster->addressOf(id);
+        // One that the castle no longer has counts too, but nothing starts it.
+        const bool isAsked
+            = machine != nullptr ? machine->role == MachineRole::Worker : vm.isRunning;
+        if (!isAsked || !address || !vm.claim->hasConfig()) {
+            continue;
+        }
+        const MachineApiPointer talos = cluster->runningTalos(*address);
+        const auto files = co_await talos->fileNames(u"/var/lib/kubelet/pki"_s, stop);
+        if (files && files->contains(u"kubelet-client-current.pem")) {
+            history.joined = vm.claim->machineName;
+            break;
+        }
+        const bool isOlder = oldestCreation({vm}) < oldestCreation(controlPlanes);
+        if (files || !isOlder || machine == nullptr) {
+            continue;
+        }
+        // The folder is also missing while its partition is not mounted yet.
+        const auto isUp = co_await talos->isServiceHealthy(u"cri"_s, stop);
+        if (mayPass(files.error()) || !isUp.value_or(false)) {
+            history.silent = machine->name;
+        }
+    }
+    co_return history;
+}
+
+/// Errors: Conflict if no control plane has data, but a snapshot or a worker shows that a cluster
+/// existed.
+Result<void> requireNoLostCluster(const Cluster &cluster, const WorkerHistory &workers)
+{
+    QList<ObservedVm> configured = cluster.ownership.ours.values();
+    configured.removeIf([](const ObservedVm &vm) { return !vm.claim->hasConfig(); });
+    const QList<EtcdBackup> backups = etcdBackupsOf(*cluster.site, configured);
+    if (!backups.isEmpty() && (oldestCreation(configured).isValid() || !workers.joined.isEmpty())) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("every control plane is lost, and there is a snapshot of this cluster's etcd "
+                     "of %1. “castello recover FILE” brings it back; to begin a new, empty "
+                     "cluster, destroy the castle and deploy it again")
+                .arg(QLocale().toString(
+                    backups.first().takenAt.toLocalTime(), QLocale::ShortFormat)));
+    }
+    if (workers.joined.isEmpty()) {
+        return {};
+    }
+    return failure(ErrorCode::Conflict,
+        Text::tr(
+            "every control plane is lost, but %1 still belongs to the old cluster and may hold "
+            "its data. This computer has no etcd snapshot of that cluster. If you have one, run "
+            "“castello recover FILE --from SNAPSHOT”. Otherwise copy the data that you need "
+            "from the workers' disks, then destroy the castle and deploy it again")
+            .arg(workers.joined));
 }
 
 /// Whether another control plane lists it; true also where none answers.
@@ -143,13 +199,17 @@ Async<QString> bootstrap(
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
             continue;
         }
-        if (const auto kept = lostClusterSince(*cluster); kept && !called) {
-            co_return failure(ErrorCode::Conflict,
-                Text::tr(
-                    "every control plane is lost, and there is a snapshot of this cluster's etcd "
-                    "of %1. “castello recover FILE” brings it back; to begin a new, empty "
-                    "cluster, destroy the castle and deploy it again")
-                    .arg(QLocale().toString(kept->toLocalTime(), QLocale::ShortFormat)));
+        if (!called) {
+            CASTELLO_CO_TRY(workers, askWorkers(cluster, stop));
+            if (const auto isNew = requireNoLostCluster(*cluster, workers); !isNew) {
+                co_return std::unexpected(isNew.error());
+            }
+            if (!workers.silent.isEmpty()) {
+                context->report(Text::tr("%1 to report whether it belongs to an earlier cluster")
+                        .arg(workers.silent));
+                CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
+                continue;
+            }
         }
         CASTELLO_CO_CHECK(reportWait(cluster,
             step,

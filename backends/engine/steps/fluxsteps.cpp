@@ -183,7 +183,12 @@ Async<QString> awaitFlux(
     const Say say = reporting(context);
     CASTELLO_CO_TRY(revision, awaitPart(cluster, objects, step.subject, say, stop));
     if (revision.isEmpty()) {
-        co_return Text::tr("is not in Git: somebody took it out");
+        co_return failure(ErrorCode::NotFound,
+            Text::tr(
+                "Flux did not apply the Kustomization %1, because nothing in %2 of the workloads "
+                "repository lists it. Check that a kustomization.yaml there includes the castle's "
+                "files and that they still define it, then deploy again")
+                .arg(step.subject, clusterFolder(cluster->castle)));
     }
     if (step.subject == u"infra-longhorn") { // a removal may have broken off, and not be wanted now
         CASTELLO_CO_CHECK(allowLonghornsEnd(objects, false, stop));

@@ -178,8 +178,13 @@ Async<QString> cordonAndDrain(
     const DrainScope scope = cluster->findMachine(*step.machine) != nullptr
         ? DrainScope::WhatMovesOn // it comes back
         : DrainScope::All;
-    CASTELLO_CO_CHECK(
-        kubernetes->drain(own->name, scope, cluster->clock, step.deadline, progress, stop));
+    const auto limit = step.deadline * 9 / 10; // leaves time to find out what held it up
+    const auto drained
+        = co_await kubernetes->drain(own->name, scope, cluster->clock, limit, progress, stop);
+    if (!drained) {
+        CASTELLO_CO_TRY(explained, withBlockingVolumes(cluster, own->name, drained.error(), stop));
+        co_return std::unexpected(explained);
+    }
     co_return Text::tr("is empty");
 }
 

@@ -13,10 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::minutes kRolloutPatience {10};
-constexpr int kSteadyLooks = 6;
-constexpr std::chrono::seconds kSteadyPause {5};
-const QStringList kStaticPods {
-    u"kube-apiserver"_s, u"kube-controller-manager"_s, u"kube-scheduler"_s};
+const QStringList kStaticPods(kControlPlanePods.begin(), kControlPlanePods.end());
 
 QString KubernetesVersions::*partOf(StepKind kind)
 {
@@ -57,47 +54,6 @@ Async<QString> findOldPart(KubernetesClient kubernetes, Step step, std::stop_tok
         }
     }
     co_return QString();
-}
-
-Result<KubernetesClient> apiServerOn(const Cluster &cluster, const Machine &machine)
-{
-    QUrl url(u"https://localhost:6443"_s);
-    url.setHost(cluster.addressOf(machine.id).value_or(IpAddress()).toString());
-    return cluster.kubernetesAt(url);
-}
-
-/// Empty once it has said for a while that it is ready.
-Async<QString> findUnsteady(
-    ClusterPointer cluster, KubernetesClient own, QString machine, std::stop_token stop)
-{
-    for (int look = 0; look < kSteadyLooks; ++look) {
-        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kSteadyPause, stop));
-        if (const auto isReady = co_await own.readyz(stop); !isReady) {
-            co_return Text::tr("kube-apiserver on %1 to stay ready").arg(machine);
-        }
-    }
-    co_return QString();
-}
-
-/// Its pod has no probe, and is Ready as soon as it runs; the endpoint may lead to another one.
-/// Where a firewall lets us ask none of them by itself, it gets the same time and its pod must do.
-/// Source: Talos v1.13.9 controllers/k8s/control_plane_static_pod.go.
-Async<void> awaitSteadyApiServer(
-    ClusterPointer cluster, Machine machine, StepNotes *context, std::stop_token stop)
-{
-    bool areReached = false;
-    for (const Machine &other : cluster->controlPlanes()) {
-        if (const auto api = apiServerOn(*cluster, other); api && !areReached) {
-            areReached = (co_await api->readyz(stop)).has_value();
-        }
-    }
-    const auto own = apiServerOn(*cluster, machine);
-    if (!areReached || !own) {
-        co_return co_await cluster->clock->sleepFor(kSteadyLooks * kSteadyPause, stop);
-    }
-    const LookForObstacle look = [=] { return findUnsteady(cluster, *own, machine.name, stop); };
-    co_return co_await awaitNoObstacle(
-        cluster, look, kRolloutPatience, stuckRollout(), context, stop);
 }
 
 /// As `kubectl rollout status` judges; other kinds have no rollout.
@@ -215,9 +171,7 @@ Async<QString> upgradeKubernetesPart(
     CASTELLO_CO_CHECK(
         awaitNoObstacle(cluster, look, kRolloutPatience, stuckRollout(), context, stop));
     if (step.kind == StepKind::UpgradeApiServer) {
-        CASTELLO_CO_CHECK(awaitSteadyApiServer(cluster, *machine, context, stop));
-        CASTELLO_CO_CHECK(
-            awaitNoObstacle(cluster, look, kRolloutPatience, stuckRollout(), context, stop));
+        CASTELLO_CO_CHECK(awaitControlPlane(cluster, step, context, stop));
     }
     co_return Text::tr("is ready in version %1").arg(part);
 }

@@ -110,6 +110,30 @@ Troubles ofFlux(ClusterPointer cluster, Step step, std::stop_token stop)
     return ofPods(std::move(cluster), {}, isItsOwn, std::move(stop));
 }
 
+/// Talos retries a pull for 20 minutes and reports the errors only in its log. Source: Talos
+/// v1.13.9 internal/pkg/containers/image/image.go.
+Troubles ofPull(ClusterPointer cluster, Step step, std::stop_token stop)
+{
+    constexpr int kLines = 50;
+    QList<Trouble> troubles;
+    const Machine *machine = cluster->findMachine(*step.machine);
+    QByteArray log;
+    const TakePiece take = [&log](QByteArrayView piece) {
+        log += piece;
+        return Result<void>();
+    };
+    const LogSource source {LogSource::Kind::Service, step.subject, u"machined"_s};
+    if (machine != nullptr) {
+        CASTELLO_CO_CHECK(cluster->runningTalos(*machine)->log(source, kLines, false, take, stop));
+    }
+    const QString marker = u"retrying error: "_s;
+    const QStringList lines = QString::fromUtf8(log).split(u'\n').filter(marker).filter(u"pull"_s);
+    if (!lines.isEmpty()) {
+        troubles.append({u"pull"_s, u"Retrying"_s, lines.last().section(marker, 1)});
+    }
+    co_return troubles;
+}
+
 decltype(&ofMachine) layerBelow(StepKind kind)
 {
     switch (kind) {
@@ -126,6 +150,9 @@ decltype(&ofMachine) layerBelow(StepKind kind)
     case StepKind::ConnectFlux:
     case StepKind::AwaitFlux:
         return ofFlux;
+    case StepKind::PullInstaller:
+    case StepKind::PullKubernetes:
+        return ofPull;
     default:
         return nullptr;
     }
@@ -137,7 +164,8 @@ Async<void> watchLayerBelow(
     ClusterPointer cluster, Step step, StepNotes *notes, std::stop_token stop)
 {
     const auto ask = layerBelow(step.kind);
-    for (auto pause = kBeforeFirstLook; ask != nullptr; pause = kBetweenLooksBelow) {
+    for (auto pause = ask == ofPull ? kBetweenLooksBelow : kBeforeFirstLook; ask != nullptr;
+        pause = kBetweenLooksBelow) {
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(pause, stop));
         auto troubles = co_await ask(cluster, step, stop);
         if (troubles && !stop.stop_requested()) {

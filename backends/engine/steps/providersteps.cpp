@@ -44,7 +44,7 @@ Result<Secret> configFor(const Cluster &cluster, const Machine &machine)
 }
 
 /// What the other steps of the run must know.
-void learnFrom(Cluster &cluster, const Step &step, const StepResult &result)
+void learnFrom(Cluster &cluster, const StepOrder &step, const StepResult &result)
 {
     if (!result.endpoint.isEmpty()) {
         cluster.setEndpoint(result.endpoint);
@@ -61,6 +61,12 @@ void learnFrom(Cluster &cluster, const Step &step, const StepResult &result)
         if (cluster.lease && cluster.lease->machine == *step.machine) {
             cluster.lease->vm = result.vm->ref();
         }
+    } else if (step.kind == StepKind::CreateVm) {
+        ObservedVm &created = cluster.vms[*step.machine];
+        created.host = *step.host;
+        created.id = step.vm;
+        created.name = step.claim.machineName;
+        created.claim = step.claim;
     }
 }
 
@@ -96,7 +102,7 @@ Async<QString> byProvider(
         order.beforeShutdown = [=] { return awaitEtcdElsewhere(cluster, step, context, stop); };
     }
     CASTELLO_CO_TRY(result, provider->perform(order, context, stop));
-    learnFrom(*cluster, step, result);
+    learnFrom(*cluster, order, result);
     co_return QString(result.words);
 }
 

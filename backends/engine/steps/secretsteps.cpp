@@ -20,7 +20,7 @@ Async<QString> ensureSecrets(ClusterPointer cluster, Step, StepNotes *context, s
         co_return std::unexpected(*trouble);
     }
     if (cluster->vms.isEmpty()) {
-        CASTELLO_CO_CHECK(requireBackupKeys(cluster));
+        CASTELLO_CO_CHECK(backupKeys(cluster));
     }
     context->report(Text::tr("the operator's identity from the key store"));
     const bool hadAccess = cluster->hasAccess();

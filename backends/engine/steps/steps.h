@@ -82,6 +82,10 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
 [[nodiscard]] Async<QString> deleteKubernetesNode(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
+// controlplane.cpp
+[[nodiscard]] Async<QString> awaitControlPlane(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+
 // fluxsteps.cpp
 [[nodiscard]] Async<QString> takeVersions(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
@@ -97,6 +101,21 @@ constexpr Backoff kPoll {std::chrono::seconds(1), std::chrono::seconds(2), 1.2};
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 /// Holds nothing up: what goes wrong is a warning.
 [[nodiscard]] Async<QString> renewTofu(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+
+// replicasteps.cpp
+[[nodiscard]] Async<QString> awaitReplicas(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> moveReplicas(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+/// Adds to the error of a drain the volumes for which Longhorn may hold the machine.
+[[nodiscard]] Async<Error> withBlockingVolumes(
+    ClusterPointer cluster, QString machine, Error error, std::stop_token stop);
+
+// longhornnodes.cpp
+[[nodiscard]] Async<QString> resetLonghornNode(
+    ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
+[[nodiscard]] Async<QString> deleteLonghornNode(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop);
 
 // longhornremoval.cpp

@@ -105,6 +105,9 @@ Async<QString> pullFor(const TalosUpgrade *it)
 Async<void> clearMachine(const TalosUpgrade *it)
 {
     CASTELLO_CO_CHECK(awaitHealthyCluster(it->cluster, it->context, it->stop));
+    if (it->cluster->castle.components.longhorn) { // a detached volume is never degraded
+        CASTELLO_CO_CHECK(awaitReplicas(it->cluster, it->step, it->context, it->stop));
+    }
     const bool hasTakers = std::ranges::any_of(it->cluster->machines, [it](const Machine &other) {
         return other.id != it->machine.id && runsWorkloads(it->cluster->castle, other.role);
     });

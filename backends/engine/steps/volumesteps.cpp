@@ -18,15 +18,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-Async<VolumeAccess> accessFor(
-    const ClusterPointer &cluster, StepNotes *context, std::stop_token stop)
-{
-    return VolumeAccess::open(
-        cluster,
-        [context](const QString &condition) { context->report(condition); },
-        std::move(stop));
-}
-
 Async<void> keepListInGit(VolumeAccess access)
 {
     if (const auto &repository = access.cluster->castle.gitops.infrastructure) {
@@ -56,11 +47,59 @@ Async<LastBackup> backUpAndList(VolumeAccess access)
     co_return made;
 }
 
+/// The PVCs that have backups in the target and no entry in the list. Other castles' are left out.
+Async<QStringList> unlistedBackups(VolumeAccess access)
+{
+    constexpr int kMostAttempts = 30; // Longhorn reads the folders of the volumes one by one
+    const auto isRead
+        = [](const QJsonObject &it) { return it[u"status"][u"lastSyncedAt"].isString(); };
+    QList<QJsonObject> folders;
+    for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
+        CASTELLO_CO_TRY(listed, access.list(longhornRef(u"BackupVolume"_s)));
+        folders = listed;
+        if (std::ranges::all_of(folders, isRead)) {
+            break;
+        }
+        CASTELLO_CO_CHECK(access.pause(attempt));
+    }
+    const VolumeList list = loadVolumeList(*access.cluster->site).value_or(VolumeList());
+    QStringList claims;
+    for (const QJsonObject &folder : std::as_const(folders)) {
+        const BackupOwner owner = ownerOfBackup(folder[u"status"][u"labels"]);
+        if (!owner.claim.isEmpty() && !owner.isOtherThan(access.cluster->castle)
+            && !claims.contains(owner.claim)
+            && !std::ranges::contains(list.volumes, owner.claim, &KeptVolume::claim)) {
+            claims.append(owner.claim);
+        }
+    }
+    co_return claims;
+}
+
+/// Before a destroy without a last backup. Only a list that cannot be written stops it.
+Async<QString> listEarlierBackups(VolumeAccess access, StepNotes *context)
+{
+    const ObservedVolumes &seen = access.cluster->world.volumes;
+    if (seen.cluster.isEmpty()) {
+        co_return Text::tr("the cluster does not answer, so the list stays as it is");
+    }
+    const VolumeList list = seen.nextList();
+    if (list.volumes.isEmpty() && seen.list.volumes.isEmpty()) {
+        co_return Text::tr("no volume has a backup");
+    }
+    if (const auto saved = saveVolumeList(*access.cluster->site, list); !saved) {
+        co_return std::unexpected(saved.error());
+    }
+    if (const auto kept = co_await commitVolumeList(access.cluster->site, access.stop); !kept) {
+        context->warn(kept.error().toString());
+    }
+    co_return Text::tr("%n volume(s) listed", nullptr, int(list.volumes.size()));
+}
+
 } // namespace
 
 Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(access, accessFor(cluster, context, stop));
+    CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
     const auto made = co_await backUpAndList(access);
     if (made && !made->runningPods.isEmpty()) {
         context->warn(Text::tr("these pods have no controller that could be held back, and ran on; "
@@ -96,7 +135,7 @@ Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, s
 Async<QString> reserveVolumes(
     ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(access, accessFor(cluster, context, stop));
+    CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
     int reserved = 0;
     for (const KeptVolume &volume : seen.awaited()) {
@@ -104,6 +143,7 @@ Async<QString> reserveVolumes(
             CASTELLO_CO_CHECK(reserveVolume(access, volume));
             ++reserved;
         }
+        CASTELLO_CO_CHECK(createClaimForOperator(access, volume));
     }
     co_return Text::tr("%n volume(s) reserved", nullptr, reserved);
 }
@@ -111,15 +151,25 @@ Async<QString> reserveVolumes(
 Async<QString> awaitBackupTarget(
     ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(access, accessFor(cluster, context, stop));
+    CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
     CASTELLO_CO_CHECK(syncBackupTarget(access));
+    if (!cluster->world.isBootstrapped) {
+        CASTELLO_CO_TRY(unlisted, unlistedBackups(access));
+        if (!unlisted.isEmpty()) {
+            context->warn(
+                Text::tr("the backup target has backups of PVCs that are not in %1, and that "
+                         "start empty: %2. “castello backups FILE” lists them, and "
+                         "“castello restore FILE PVC BACKUP” restores one")
+                    .arg(ownFile(cluster->castle, kVolumeListFile), unlisted.join(u", ")));
+        }
+    }
     co_return Text::tr("is available");
 }
 
 Async<QString> restoreVolume(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(access, accessFor(cluster, context, stop));
+    CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
     // A destroy or a move was given up, and the plan could not see the cordons of stopped machines.
     if (seen.list.finalAt.isValid() && seen.list.cluster == seen.cluster) {
@@ -143,7 +193,10 @@ Async<QString> restoreVolume(
 
 Async<QString> listVolumes(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(access, accessFor(cluster, context, stop));
+    CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
+    if (cluster->isBeingDestroyed) {
+        co_return co_await listEarlierBackups(access, context);
+    }
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
     const VolumeList list = seen.nextList();
     if (const auto saved = saveVolumeList(*cluster->site, list); !saved) {

@@ -8,12 +8,14 @@
 #include "backends/engine/upkeep/exports.h"
 #include "backends/engine/volumes/volumeobserver.h"
 #include "model/base/text.h"
+#include "model/health/assess.h"
 #include "model/health/upkeep.h"
 #include "model/providers/porting.h"
 
 #include <QDir>
 #include <QLocale>
 
+#include <algorithm>
 #include <cmath>
 
 namespace castello {
@@ -26,6 +28,41 @@ QDateTime lastEtcdSnapshot(const Site &site)
 {
     return site.castle.cluster.etcdSnapshotInterval ? etcdBackups(site).value(0).takenAt
                                                     : QDateTime();
+}
+
+/// A snapshot from before this time is of a cluster that was destroyed. The upkeep of cron does not
+/// log in to a provider, so it goes by the oldest Kubernetes node.
+Async<QDateTime> clusterCreation(ClusterPointer cluster, std::stop_token stop)
+{
+    const auto kubernetes = cluster->kubernetes();
+    if (!cluster->vms.isEmpty() || !kubernetes) {
+        co_return oldestCreation(cluster->vms.values());
+    }
+    const KubernetesRef kind {u"v1"_s, u"Node"_s};
+    CASTELLO_CO_TRY(objects, kubernetes->objects().list(kind, stop));
+    QList<QDateTime> times;
+    for (const QJsonObject &object : std::as_const(objects)) {
+        times.append(timeOf(object[u"metadata"][u"creationTimestamp"]));
+    }
+    co_return times.isEmpty() ? QDateTime() : std::ranges::min(times);
+}
+
+/// PVCs that have a backup which a new cluster would not restore.
+QStringList unlistedClaims(const Site &site, const ObservedCastle &seen)
+{
+    QStringList claims;
+    const auto list = loadVolumeList(site);
+    if (!site.castle.components.backups || !list) {
+        return claims;
+    }
+    for (const QJsonObject &volume : seen.objects[Watched::Volumes]) {
+        if (const QString claim = nameOfVolume(volume); claim.contains(u'/')
+            && timeOf(volume[u"status"][u"lastBackupAt"]).isValid()
+            && !std::ranges::contains(list->volumes, claim, &KeptVolume::claim)) {
+            claims.append(claim);
+        }
+    }
+    return claims;
 }
 
 QString shownFile(const Site &site, const QString &path)
@@ -58,11 +95,19 @@ Async<QList<Chore>> keepUp(ClusterPointer cluster, std::stop_token stop)
     if (!wasDeployed) {
         co_return chores;
     }
-    if (isEtcdSnapshotDue(site->castle, lastEtcdSnapshot(*site), site->now())) {
+    const QDateTime last = lastEtcdSnapshot(*site);
+    bool isDue = isEtcdSnapshotDue(site->castle, last, site->now());
+    if (!isDue && last.isValid()) {
+        isDue = last < (co_await clusterCreation(cluster, stop)).value_or(QDateTime());
+    }
+    if (isDue) {
         note(u"etcd"_s, co_await takeScheduledSnapshot(cluster, stop));
     }
     if (site->castle.components.backups && !isListClosed(*site)) {
-        const auto refreshed = co_await refreshVolumeList(cluster, stop);
+        auto refreshed = co_await refreshVolumeList(cluster, stop);
+        if (refreshed.value_or(false)) {
+            refreshed = (co_await commitVolumeList(site, stop)).transform([] { return true; });
+        }
         note(kVolumeListFile, refreshed.transform([&site](bool isNew) {
             return isNew ? Text::tr("%1 lists the volumes that there are now.")
                                .arg(ownFile(site->castle, kVolumeListFile))
@@ -88,6 +133,7 @@ void lookAtUpkeep(const Site &site, ObservedCastle &seen)
 {
     constexpr double kDay = 24 * 3600;
     seen.lastEtcdSnapshot = lastEtcdSnapshot(site);
+    seen.unlistedClaims = unlistedClaims(site, seen);
     seen.daysOfExports.clear();
     const QMap<QString, QDateTime> ends = exportedConfigs(site.stateFolder);
     for (const auto &[path, end] : ends.asKeyValueRange()) {

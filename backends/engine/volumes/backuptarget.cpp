@@ -5,6 +5,7 @@
 
 #include "backends/engine/site.h"
 #include "backends/kubernetes/kubernetesjson.h"
+#include "backends/providers/credentials.h"
 #include "model/base/text.h"
 #include "model/generate/flux/backupcomponents.h"
 
@@ -20,44 +21,17 @@ namespace {
 constexpr auto kTargetPatience = 2min; ///< with one that Longhorn has a complaint about
 constexpr auto kLongestSync = 12min; ///< a new Longhorn first pulls the images that it reads with
 
-/// What the Secret holds; empty when no keys are needed.
-Async<QJsonObject> backupKeys(ClusterPointer cluster)
+/// The keys belong to the first endpoint that they are used with. Errors: Conflict for another one.
+Async<void> bindBucketKeys(SitePointer site, Backups backups)
 {
-    const SitePointer site = cluster->site;
-    const Backups backups = cluster->castle.components.backups.value_or(Backups());
-    if (!backups.isBucket()) {
-        co_return QJsonObject();
+    QUrl url(backups.endpoint.isEmpty() ? u"https://s3.amazonaws.com"_s : backups.endpoint);
+    url.setPort(url.port(url.scheme() == u"http" ? 80 : 443));
+    url.setScheme(u"https"_s); // a server is recorded as host and port
+    CASTELLO_CO_TRY(login, findReservedLogin(site->keys, backups.credentials, url));
+    if (login.isFirstUse) {
+        CASTELLO_CO_CHECK(allowServer(site->keys, backups.credentials, url));
     }
-    CASTELLO_CO_TRY(kept, site->keys->read(backups.credentials));
-    if (!kept && !site->isLab) {
-        co_return failure(ErrorCode::NotFound,
-            Text::tr("backups need KEY-ID:SECRET of their bucket, and %1 has no “%2”; %3")
-                .arg(site->keys->description(),
-                    backups.credentials,
-                    site->keys->remedy(backups.credentials)));
-    }
-    const QString keys
-        = kept ? QString::fromUtf8(kept->reveal().trimmed()) : u"rehearsal:rehearsal"_s;
-    const QString id = keys.section(u':', 0, 0).trimmed();
-    const QString secret = keys.section(u':', 1).trimmed();
-    if (!backups.credentials.startsWith(kBackupsEntryPrefix) || id.isEmpty() || secret.isEmpty()) {
-        co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” holds no keys of a bucket; keep KEY-ID:SECRET there")
-                .arg(backups.credentials));
-    }
-    QJsonObject data {{u"AWS_ACCESS_KEY_ID"_s, id}, {u"AWS_SECRET_ACCESS_KEY"_s, secret}};
-    if (!backups.endpoint.isEmpty()) {
-        data.insert(u"AWS_ENDPOINTS", backups.endpoint);
-    }
-    if (const QByteArray authority = cluster->castle.sources.authorityAt(backups.endpoint);
-        !authority.isEmpty()) {
-        data.insert(u"AWS_CERT", QString::fromLatin1(authority.trimmed()));
-    }
-    QJsonObject encoded; // so that a key which goes from the castle goes from the Secret
-    for (const QString &key : data.keys()) {
-        encoded.insert(key, QString::fromLatin1(data[key].toString().toUtf8().toBase64()));
-    }
-    co_return encoded;
+    co_return {};
 }
 
 /// A drain evicts the instance manager, and Longhorn makes none on a cordoned machine. Yet the
@@ -90,10 +64,47 @@ QDateTime lastSyncOf(const QJsonObject &target)
 
 } // namespace
 
-Async<void> requireBackupKeys(ClusterPointer cluster)
+Async<QJsonObject> backupKeys(ClusterPointer cluster)
 {
-    CASTELLO_CO_CHECK(backupKeys(cluster));
-    co_return {};
+    const SitePointer site = cluster->site;
+    const Backups backups = cluster->castle.components.backups.value_or(Backups());
+    if (!backups.isBucket()) {
+        co_return QJsonObject();
+    }
+    CASTELLO_CO_TRY(kept, site->keys->read(backups.credentials));
+    if (!kept && !site->isLab) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("backups need KEY-ID:SECRET of their bucket, and %1 has no “%2”; %3")
+                .arg(site->keys->description(),
+                    backups.credentials,
+                    site->keys->remedy(backups.credentials)));
+    }
+    const QString keys = kept
+        ? QString::fromUtf8(KeptLogin::parse(*kept).credentials.reveal().trimmed())
+        : u"rehearsal:rehearsal"_s;
+    const QString id = keys.section(u':', 0, 0).trimmed();
+    const QString secret = keys.section(u':', 1).trimmed();
+    if (!backups.credentials.startsWith(kBackupsEntryPrefix) || id.isEmpty() || secret.isEmpty()) {
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr("“%1” holds no keys of a bucket; keep KEY-ID:SECRET there")
+                .arg(backups.credentials));
+    }
+    if (!site->isLab) {
+        CASTELLO_CO_CHECK(bindBucketKeys(site, backups));
+    }
+    QJsonObject data {{u"AWS_ACCESS_KEY_ID"_s, id}, {u"AWS_SECRET_ACCESS_KEY"_s, secret}};
+    if (!backups.endpoint.isEmpty()) {
+        data.insert(u"AWS_ENDPOINTS", backups.endpoint);
+    }
+    if (const QByteArray authority = cluster->castle.sources.authorityAt(backups.endpoint);
+        !authority.isEmpty()) {
+        data.insert(u"AWS_CERT", QString::fromLatin1(authority.trimmed()));
+    }
+    QJsonObject encoded; // so that a key which goes from the castle goes from the Secret
+    for (const QString &key : data.keys()) {
+        encoded.insert(key, QString::fromLatin1(data[key].toString().toUtf8().toBase64()));
+    }
+    co_return encoded;
 }
 
 Async<void> plantBackupKeys(VolumeAccess access)
@@ -102,8 +113,8 @@ Async<void> plantBackupKeys(VolumeAccess access)
     const auto keys = co_await backupKeys(access.cluster);
     if (!keys) {
         CASTELLO_CO_TRY(planted, access.read(secret));
-        const bool isOfAnother
-            = !planted.isEmpty() && keys.error().code != ErrorCode::InvalidInput; // operator
+        const bool isOfAnother = !planted.isEmpty() && keys.error().code != ErrorCode::InvalidInput
+            && keys.error().code != ErrorCode::Conflict; // operator
         co_return isOfAnother ? Result<void>() : std::unexpected(keys.error());
     }
     if (keys->isEmpty()) {
@@ -155,6 +166,16 @@ Async<void> syncBackupTarget(VolumeAccess access)
     }
 }
 
+BackupOwner ownerOfBackup(const QJsonValue &labels)
+{
+    const auto status = QJsonDocument::fromJson(labels[u"KubernetesStatus"].toString().toUtf8());
+    const bool wasClaimed
+        = !status[u"pvcName"].toString().isEmpty() && status[u"lastPVCRefAt"].toString().isEmpty();
+    return {wasClaimed ? status[u"namespace"].toString() + u'/' + status[u"pvcName"].toString()
+                       : QString(),
+        QUuid::fromString(labels[kCastleLabel].toString())};
+}
+
 std::optional<VolumeBackup> wholeBackup(const QJsonObject &object)
 {
     const QJsonValue status = object[u"status"];
@@ -163,14 +184,9 @@ std::optional<VolumeBackup> wholeBackup(const QJsonObject &object)
         || object[u"metadata"][u"deletionTimestamp"].isString()) {
         return std::nullopt;
     }
-    const auto owner
-        = QJsonDocument::fromJson(status[u"labels"][u"KubernetesStatus"].toString().toUtf8());
-    const bool wasClaimed
-        = !owner[u"pvcName"].toString().isEmpty() && owner[u"lastPVCRefAt"].toString().isEmpty();
     return VolumeBackup {refOf(object).name,
         status[u"volumeName"].toString(),
-        wasClaimed ? owner[u"namespace"].toString() + u'/' + owner[u"pvcName"].toString()
-                   : QString(),
+        ownerOfBackup(status[u"labels"]),
         QDateTime::fromString(status[u"snapshotCreatedAt"].toString(), Qt::ISODate),
         status[u"volumeSize"].toString().toLongLong(),
         status[u"url"].toString()};

@@ -9,19 +9,33 @@ namespace castello {
 /// Gives the cluster the keys of the castle's bucket, if it has one. Errors: NotFound when neither
 /// the key store nor the cluster has them; InvalidInput.
 [[nodiscard]] Async<void> plantBackupKeys(VolumeAccess access);
-/// The same errors, before there is a cluster.
-[[nodiscard]] Async<void> requireBackupKeys(ClusterPointer cluster);
+/// The `data` of that Secret; empty if the castle has no bucket. Errors: the same, and Conflict if
+/// the keys belong to another endpoint.
+[[nodiscard]] Async<QJsonObject> backupKeys(ClusterPointer cluster);
 
 /// Has Longhorn read its target now, and waits until it has. Errors: Unreachable, in Longhorn's
 /// words.
 [[nodiscard]] Async<void> syncBackupTarget(VolumeAccess access);
+
+/// Whose backup it is, by its labels.
+struct BackupOwner
+{
+    QString claim; ///< may be empty
+    QUuid castle; ///< null for a backup of an earlier release, or one made by hand
+
+    [[nodiscard]] bool isOtherThan(const Castle &own) const
+    {
+        return !castle.isNull() && castle != castleIdOrRehearsalId(own);
+    }
+};
+[[nodiscard]] BackupOwner ownerOfBackup(const QJsonValue &labels);
 
 /// A backup that is whole and was read back from the target.
 struct VolumeBackup
 {
     QString name;
     QString volume;
-    QString claim; ///< that the volume had then; may be empty
+    BackupOwner owner; ///< at that time
     QDateTime time; ///< of its snapshot
     qint64 bytes = 0; ///< of the volume
     QString url;

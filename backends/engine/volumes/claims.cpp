@@ -28,22 +28,13 @@ QJsonObject markedWith(const QJsonObject &annotations, const QJsonObject &spec)
 /// Without what binds it.
 QJsonObject unbound(const QJsonObject &claim)
 {
-    const QJsonValue metadata = claim[u"metadata"];
-    QJsonObject annotations = metadata[u"annotations"].toObject();
-    for (const QString &key : annotations.keys()) {
-        if (key.section(u'/', 0, 0).endsWith(u".kubernetes.io")) {
-            annotations.remove(key);
-        }
-    }
+    QJsonObject metadata = ownMetadataOf(claim);
+    metadata[u"ownerReferences"] = claim[u"metadata"][u"ownerReferences"].toArray();
     QJsonObject spec = claim[u"spec"].toObject();
     for (const QStringView key : {u"volumeName", u"dataSource", u"dataSourceRef"}) {
         spec.remove(key);
     }
-    return {{u"metadata"_s,
-                QJsonObject {{u"labels"_s, metadata[u"labels"].toObject()},
-                    {u"annotations"_s, annotations},
-                    {u"ownerReferences"_s, metadata[u"ownerReferences"].toArray()}}},
-        {u"spec"_s, spec}};
+    return {{u"metadata"_s, metadata}, {u"spec"_s, spec}};
 }
 
 Async<void> reserve(VolumeAccess access, KeptVolume volume, QJsonObject marks)
@@ -66,7 +57,7 @@ Async<void> reserve(VolumeAccess access, KeptVolume volume, QJsonObject marks)
     if (!found.isEmpty()) {
         co_return {};
     }
-    QJsonObject spec = volume.persistentVolumeSpec;
+    QJsonObject spec = unpinned(volume).persistentVolumeSpec;
     QJsonObject csi = spec[u"csi"].toObject();
     csi[u"volumeHandle"] = volume.volume;
     spec[u"csi"] = csi;
@@ -150,6 +141,30 @@ Async<void> moveClaim(VolumeAccess access, KeptVolume volume, QJsonObject anew)
 Async<void> reserveVolume(VolumeAccess access, KeptVolume volume)
 {
     return reserve(std::move(access), std::move(volume), {});
+}
+
+Async<void> createClaimForOperator(VolumeAccess access, KeptVolume volume)
+{
+    const KubernetesRef which = claimRef(volume.claim);
+    if (volume.claimMetadata.isEmpty()) {
+        co_return {};
+    }
+    CASTELLO_CO_TRY(existing, access.read(which));
+    if (!existing.isEmpty()) {
+        co_return {};
+    }
+    const KubernetesRef space {u"v1"_s, u"Namespace"_s, {}, which.space};
+    CASTELLO_CO_TRY(knownSpace, access.read(space));
+    if (knownSpace.isEmpty()) {
+        CASTELLO_CO_CHECK(access.create(space, {}));
+    }
+    const QJsonObject &source = volume.persistentVolumeSpec;
+    const QJsonObject spec {{u"accessModes"_s, source[u"accessModes"]},
+        {u"storageClassName"_s, source[u"storageClassName"].toString()},
+        {u"volumeMode"_s, source[u"volumeMode"].toString(u"Filesystem"_s)},
+        {u"resources"_s, QJsonObject {{u"requests"_s, source[u"capacity"]}}}};
+    const QJsonObject fields {{u"metadata"_s, volume.claimMetadata}, {u"spec"_s, spec}};
+    co_return co_await access.create(which, fields);
 }
 
 Async<void> reserveInstead(VolumeAccess access, KeptVolume volume)

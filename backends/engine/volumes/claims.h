@@ -14,8 +14,12 @@ namespace castello {
 /// Longhorn has the volume and its data. Errors: Conflict when another volume has its name.
 [[nodiscard]] Async<void> reserveVolume(VolumeAccess access, KeptVolume volume);
 
-/// The same for a claim that may be bound, which handOverVolume then takes from the volume that it
-/// has.
+/// Creates the PVC of a reserved volume if an operator owned it, without an owner and with its old
+/// labels and annotations. Source: CloudNativePG 1.30.0, internal/controller/cluster_restore.go.
+[[nodiscard]] Async<void> createClaimForOperator(VolumeAccess access, KeptVolume volume);
+
+/// As reserveVolume for a claim that may be bound, which handOverVolume then takes from the volume
+/// that it has.
 [[nodiscard]] Async<void> reserveInstead(VolumeAccess access, KeptVolume volume);
 
 /// Ends the reservation of a volume that has its data. After reserveInstead the claim is deleted

@@ -18,15 +18,16 @@ namespace {
 
 constexpr auto kBackupPatience = 5min; ///< Longhorn learns of a target's backups one by one
 
-/// Empty while Longhorn has not read the volume's folder. `listed` where the target has no backup
-/// of that volume.
-Async<QString> newestBackupName(VolumeAccess access, QString volume, QString listed)
+/// Empty while Longhorn has not read the volume's folder. The listed one where the target has no
+/// backup of that volume.
+Async<QString> newestBackupName(VolumeAccess access, KeptVolume kept)
 {
+    const QString &listed = kept.backup;
     CASTELLO_CO_TRY(folders, access.list(longhornRef(u"BackupVolume"_s)));
     for (const QJsonObject &folder : std::as_const(folders)) {
         const QJsonValue status = folder[u"status"];
-        if (folder[u"spec"][u"volumeName"] == volume
-            && folder[u"spec"][u"backupTargetName"] == "default"_L1) {
+        if (folder[u"spec"][u"volumeName"] == kept.volume
+            && folder[u"spec"][u"backupTargetName"] == kept.targetName()) {
             const QString last = status[u"lastBackupName"].toString();
             co_return last.isEmpty() && status[u"lastSyncedAt"].isString() ? listed : last;
         }
@@ -39,7 +40,7 @@ Async<VolumeBackup> awaitBackup(VolumeAccess access, KeptVolume kept, QString be
 {
     const auto end = access.now() + kBackupPatience;
     for (int attempt = 0;; ++attempt) {
-        CASTELLO_CO_TRY(newest, newestBackupName(access, kept.volume, kept.backup));
+        CASTELLO_CO_TRY(newest, newestBackupName(access, kept));
         std::optional<VolumeBackup> backup;
         if (const QString name = begun.isEmpty() ? newest : begun; !name.isEmpty()) {
             CASTELLO_CO_TRY(object, access.read(longhornRef(u"Backup"_s, name)));
@@ -123,7 +124,7 @@ Async<void> restoreInto(VolumeAccess access, KeptVolume volume, VolumeBackup bac
     const KubernetesRef which = longhornRef(u"Volume"_s, volume.volume);
     CASTELLO_CO_TRY(before, access.read(which));
     if (before.isEmpty()) {
-        QJsonObject spec = volume.volumeSpec;
+        QJsonObject spec = unpinned(volume).volumeSpec;
         spec[u"size"] = QString::number(backup.bytes);
         spec[u"fromBackup"] = backup.url;
         const QJsonObject fields {

@@ -39,6 +39,26 @@ Async<VolumeAccess> accessOf(SitePointer site, std::stop_token stop)
     co_return access;
 }
 
+/// Longhorn lists every backup in the target's folder, and other clusters have PVCs of the same
+/// names.
+QStringList foreignAmong(const QList<VolumeBackup> &backups,
+    const LivingVolume &volume,
+    const ObservedVolumes &seen,
+    const Site &site)
+{
+    const bool isShared = sharesBackupTarget(site);
+    QStringList names;
+    for (const VolumeBackup &backup : backups) {
+        const bool hasOwnLabel
+            = !isShared && !backup.owner.castle.isNull() && !backup.owner.isOtherThan(site.castle);
+        if (!hasOwnLabel && backup.name != volume.backup
+            && !std::ranges::contains(seen.living, backup.volume, &LivingVolume::volume)) {
+            names.append(backup.name);
+        }
+    }
+    return names;
+}
+
 } // namespace
 
 Async<QList<ClaimBackups>> backupsByClaim(SitePointer site, std::stop_token stop)
@@ -50,10 +70,10 @@ Async<QList<ClaimBackups>> backupsByClaim(SitePointer site, std::stop_token stop
     for (const LivingVolume &volume : std::as_const(seen.living)) {
         QList<VolumeBackup> backups = all;
         backups.removeIf([&volume](const VolumeBackup &it) {
-            return it.claim != volume.claim && it.volume != volume.volume;
+            return it.owner.claim != volume.claim && it.volume != volume.volume;
         });
         if (!volume.claim.isEmpty()) {
-            claims.append({volume, backups});
+            claims.append({volume, backups, foreignAmong(backups, volume, seen, *site)});
         }
     }
     co_return claims;
@@ -71,17 +91,15 @@ Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, s
                             : Text::tr("%1 is no claim with a volume; there are: %2")
                                   .arg(claim, someOf(names)));
     }
-    const auto [volume, backups] = claims.at(names.indexOf(claim));
+    const auto [volume, backups, foreign] = claims.at(names.indexOf(claim));
     if (volume.isRestoring && !volume.isFaulted) {
         co_return failure(ErrorCode::Conflict,
             Text::tr("a restore of %1 is not finished; a deploy goes on with it").arg(claim));
     }
     const QDate day = QDate::fromString(when, Qt::ISODate);
-    const bool isShared
-        = sharesBackupTarget(*site); // then another volume's may be the other cluster's
     const auto chosen = std::ranges::find_if(backups, [&](const VolumeBackup &it) {
         const bool isDue = when.isEmpty() || (day.isValid() && it.time.toLocalTime().date() <= day);
-        return it.name == when || (isDue && (!isShared || it.volume == volume.volume));
+        return it.name == when || (isDue && !foreign.contains(it.name));
     });
     if (chosen == backups.cend()) {
         co_return failure(ErrorCode::NotFound,
@@ -100,7 +118,7 @@ Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, s
                      "the new volumeName")
                 .arg(claim));
     }
-    co_return TakeBack {volume, *chosen};
+    co_return TakeBack {volume, *chosen, foreign.contains(chosen->name)};
 }
 
 Async<void> takeBack(ClusterPointer cluster, TakeBack order, steps::Say say, std::stop_token stop)
@@ -122,6 +140,9 @@ Async<void> takeBack(ClusterPointer cluster, TakeBack order, steps::Say say, std
     }
     CASTELLO_CO_CHECK(replaceVolume(access, order.volume, order.backup));
     CASTELLO_CO_CHECK(refreshVolumeList(cluster, stop));
+    if (const auto kept = co_await commitVolumeList(cluster->site, stop); !kept) {
+        say(Text::tr("warning: %1").arg(kept.error().toString()));
+    }
     co_return {};
 }
 

@@ -11,6 +11,7 @@ struct ClaimBackups
 {
     LivingVolume volume;
     QList<VolumeBackup> backups; ///< newest first; also those of volumes that it had before
+    QStringList foreign; ///< those that may be of another cluster; they are restored only by name
 };
 
 /// Of every claim, by name. Errors: NotFound (the castle has no secrets), and those of
@@ -22,6 +23,7 @@ struct TakeBack
 {
     LivingVolume volume;
     VolumeBackup backup;
+    bool isForeign = false; ///< see ClaimBackups::foreign
 };
 
 /// `when`: the name of a backup, a day (`2026-12-24`, its last backup or else an earlier one), or

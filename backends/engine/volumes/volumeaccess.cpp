@@ -57,6 +57,15 @@ Async<VolumeAccess> VolumeAccess::open(ClusterPointer cluster, steps::Say say, s
     });
 }
 
+Async<VolumeAccess> VolumeAccess::forStep(
+    ClusterPointer cluster, StepNotes *context, std::stop_token stop)
+{
+    return open(
+        std::move(cluster),
+        [context](const QString &condition) { context->report(condition); },
+        std::move(stop));
+}
+
 Async<QList<QJsonObject>> VolumeAccess::list(const KubernetesRef &kind) const
 {
     return steps::persist<QList<QJsonObject>>(

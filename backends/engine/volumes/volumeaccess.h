@@ -24,6 +24,9 @@ struct VolumeAccess
     /// Precondition: hasAccess. Errors: as Cluster::kubernetes.
     [[nodiscard]] static Async<VolumeAccess> open(
         ClusterPointer cluster, steps::Say say, std::stop_token stop);
+    /// The same for a step, which reports what it waits for.
+    [[nodiscard]] static Async<VolumeAccess> forStep(
+        ClusterPointer cluster, StepNotes *context, std::stop_token stop);
 
     [[nodiscard]] Async<QList<QJsonObject>> list(const KubernetesRef &kind) const;
     /// Empty when there is none.

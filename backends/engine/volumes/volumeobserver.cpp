@@ -5,6 +5,7 @@
 #include "backends/engine/files/filewriter.h"
 #include "backends/engine/site.h"
 #include "model/base/text.h"
+#include "model/document/realpath.h"
 #include "model/providers/porting.h"
 
 #include <QDir>
@@ -46,14 +47,21 @@ Async<ObservedVolumes> askForVolumes(KubernetesObjects objects, std::stop_token 
     CASTELLO_CO_TRY(persistentVolumes, objects.list(persistentVolumeRef(), stop));
     CASTELLO_CO_TRY(volumes, objects.list(longhornRef(u"Volume"_s), stop));
     CASTELLO_CO_TRY(target, objects.read(longhornRef(u"BackupTarget"_s, u"default"_s), stop));
+    const KubernetesRef anyClaim {u"v1"_s, u"PersistentVolumeClaim"_s};
+    QList<QJsonObject> claims;
+    if (!volumes.isEmpty()) {
+        CASTELLO_CO_TRY(listed, objects.list(anyClaim, stop));
+        claims = listed;
+    }
     if (!space) { // for a moment, in a new cluster
         co_return failure(ErrorCode::Unreachable,
             Text::tr("the cluster has no namespace kube-system yet; try again"));
     }
     co_return ObservedVolumes {{},
         space->value(u"metadata")[u"uid"].toString(),
-        livingVolumes(persistentVolumes, volumes),
-        target && !target->value(u"status")[u"available"].toBool()};
+        livingVolumes(persistentVolumes, volumes, claims),
+        target && !target->value(u"status")[u"available"].toBool(),
+        target.value_or(QJsonObject()).value(u"spec")[u"backupTargetURL"].toString()};
 }
 
 Result<ObservedVolumes> withList(ObservedVolumes seen, const Site &site)
@@ -62,16 +70,6 @@ Result<ObservedVolumes> withList(ObservedVolumes seen, const Site &site)
         seen.list = list;
         return seen;
     });
-}
-
-/// A newer backup is no reason to write: a restore looks for the newest.
-QList<KeptVolume> withoutBackups(QList<KeptVolume> volumes)
-{
-    for (KeptVolume &volume : volumes) {
-        volume.backup.clear();
-        volume.backedUpAt = {};
-    }
-    return volumes;
 }
 
 } // namespace
@@ -102,7 +100,10 @@ Result<VolumeList> loadVolumeList(const Site &site)
 
 Result<void> saveVolumeList(const Site &site, const VolumeList &list)
 {
-    return writeWhole(volumeListPath(site), writeVolumeList(list));
+    const QString path = volumeListPath(site);
+    return requireInside(site.filesFolder, path).and_then([&] {
+        return writeWhole(path, writeVolumeList(list));
+    });
 }
 
 bool sharesBackupTarget(const Site &site)
@@ -176,21 +177,38 @@ Async<void> observeVolumes(ClusterPointer cluster, ObservedWorld *world, std::st
     co_return {};
 }
 
+Async<void> commitVolumeList(SitePointer site, std::stop_token stop)
+{
+    if (!site->infrastructure) {
+        co_return {};
+    }
+    Result<void> kept;
+    if (site->infrastructureTrouble) {
+        kept = std::unexpected(*site->infrastructureTrouble);
+    } else {
+        const QStringList files {ownFile(site->castle, kVolumeListFile)};
+        kept = co_await keepFiles(*site->infrastructure,
+            files,
+            u"List the volumes of %1\n"_s.arg(site->castle.name),
+            site->now(),
+            stop);
+    }
+    co_return kept.transform_error([&site](Error error) {
+        return std::move(error).within(
+            Text::tr("%1 is saved, but not in Git").arg(ownFile(site->castle, kVolumeListFile)));
+    });
+}
+
 Async<bool> refreshVolumeList(ClusterPointer cluster, std::stop_token stop)
 {
     CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, {}, stop));
     CASTELLO_CO_TRY(asked, askForVolumes(access.objects, stop));
-    co_return withList(asked, *cluster->site)
-        .and_then([&cluster](const ObservedVolumes &seen) -> Result<bool> {
-            const VolumeList next = seen.nextList();
-            const bool isOfCluster = seen.list.cluster == seen.cluster;
-            const bool isSame = withoutBackups(next.volumes) == withoutBackups(seen.list.volumes)
-                && (isOfCluster || next.volumes.isEmpty());
-            if (isSame || (isOfCluster && seen.list.finalAt.isValid())) {
-                return false;
-            }
-            return saveVolumeList(*cluster->site, next).transform([] { return true; });
-        });
+    const Site &site = *cluster->site;
+    co_return withList(asked, site).and_then([&site](const ObservedVolumes &seen) {
+        return seen.isListOutdated()
+            ? saveVolumeList(site, seen.nextList()).transform([] { return true; })
+            : Result<bool>(false);
+    });
 }
 
 } // namespace castello

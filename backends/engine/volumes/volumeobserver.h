@@ -11,6 +11,9 @@ namespace castello {
 [[nodiscard]] Result<VolumeList> loadVolumeList(const Site &site);
 /// Errors: as writeWhole.
 [[nodiscard]] Result<void> saveVolumeList(const Site &site, const VolumeList &list);
+/// Commits and pushes the list alone, if the castle has an infrastructure repository. Errors: as
+/// keepFiles.
+[[nodiscard]] Async<void> commitVolumeList(SitePointer site, std::stop_token stop);
 /// Whether the castle has, or had, another cluster with the same claims and the same backup target:
 /// a replica in a cloud, or its original.
 [[nodiscard]] bool sharesBackupTarget(const Site &site);

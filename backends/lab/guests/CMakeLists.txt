@@ -44,8 +44,10 @@ target_sources(castello_lab_guests PRIVATE
     resources/networkresources.cpp
     resources/resources.cpp
     storage/longhornbackups.cpp
+    storage/longhornnodes.cpp
     storage/longhornreplicas.cpp
     storage/longhornvolumes.cpp
+    storage/longhornwebhook.cpp
     storage/persistentvolumes.cpp)
 target_link_libraries(castello_lab_guests PUBLIC castello_lab_core castello_secrets PRIVATE castello_archive)
 

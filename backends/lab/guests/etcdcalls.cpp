@@ -51,8 +51,17 @@ CallResult<void> removeMember(EtcdCluster &etcd, quint64 id)
 
 } // namespace
 
-CallResult<QList<EtcdMember>> etcdMembers(const TalosMachine &machine)
+CallResult<QList<EtcdMember>> etcdMembers(const TalosMachine &machine, bool isLocal)
 {
+    if (machine.isControlPlane() && machine.stage() == TalosMachine::Stage::Running
+        && !machine.session().kubelet.isOn() && !machine.session().etcd.isOn()) {
+        return std::unexpected(CallError {CallCode::Unknown,
+            u"error building etcd client TLS config: open /system/secrets/etcd/admin.crt: no such "
+            u"file or directory"_s});
+    }
+    if (!isLocal && machine.isEtcdHealthy() && !machine.disk().cluster->isServing) {
+        return std::unexpected(CallError {CallCode::Unavailable, u"context deadline exceeded"_s});
+    }
     return workingEtcd(machine, u"member list"_s).transform([](const EtcdCluster *etcd) {
         return etcd->members();
     });
@@ -62,9 +71,16 @@ CallResult<QList<EtcdMember>> etcdMembers(const TalosMachine &machine)
 // with its service.
 CallResult<QStringList> listFolder(const TalosMachine &machine, const QString &path)
 {
-    const bool isThere = machine.stage() == TalosMachine::Stage::Running && machine.isControlPlane()
-        && machine.session().cri.isOn() && path == u"/var/lib/etcd";
-    if (!isThere) {
+    const bool isMounted
+        = machine.stage() == TalosMachine::Stage::Running && machine.session().cri.isOn();
+    if (isMounted && path == u"/var/lib/kubelet/pki") {
+        QStringList names {u"."_s, u"kubelet.crt"_s, u"kubelet.key"_s};
+        if (machine.disk().hasKubeletCertificate) {
+            names.append(u"kubelet-client-current.pem"_s);
+        }
+        return names;
+    }
+    if (!isMounted || !machine.isControlPlane() || path != u"/var/lib/etcd") {
         return std::unexpected(
             CallError {CallCode::Unknown, u"lstat %1: no such file or directory"_s.arg(path)});
     }
@@ -132,13 +148,15 @@ CallResult<QByteArray> etcdDatabase(GuestPark &park, const TalosMachine &machine
     return park.snapshots.keep(*machine.disk().cluster);
 }
 
-CallResult<quint64> etcdIndex(const TalosMachine &machine)
+CallResult<MemberStatus> etcdStatus(const TalosMachine &machine)
 {
     if (!machine.disk().cluster || machine.stage() != TalosMachine::Stage::Running
         || !machine.session().etcd.isOn()) {
         return std::unexpected(CallError {CallCode::Unavailable, u"etcd is not running"_s});
     }
-    return machine.disk().cluster->kubernetes.resourceVersion();
+    const TalosCluster &cluster = *machine.disk().cluster;
+    return MemberStatus {
+        cluster.kubernetes.resourceVersion(), cluster.etcd.hasQuorum() ? cluster.etcd.leader() : 0};
 }
 
 CallResult<void> uploadEtcd(TalosMachine &machine, const QByteArray &snapshot)

@@ -13,10 +13,14 @@
 namespace castello::lab {
 
 /// Errors of all: Unimplemented on a worker, Unavailable when etcd does not answer.
-[[nodiscard]] CallResult<QList<EtcdMember>> etcdMembers(const TalosMachine &machine);
+/// The member list also fails with Unknown right after a start. Unless `isLocal`, Talos dials the
+/// control planes that it knows; without the discovery service, which the lab does not play, it
+/// knows them only while an API server runs. Source: recorded from Talos v1.13.9.
+[[nodiscard]] CallResult<QList<EtcdMember>> etcdMembers(
+    const TalosMachine &machine, bool isLocal = true);
 
-/// What lies in a folder, as far as the lab's machines have files: etcd's. Errors: Unknown (no such
-/// folder).
+/// What lies in a folder, as far as the lab's machines have files: etcd's and the kubelet's.
+/// Errors: Unknown (no such folder).
 [[nodiscard]] CallResult<QStringList> listFolder(const TalosMachine &machine, const QString &path);
 
 /// Returns the new leader's id; nothing when this machine does not lead.
@@ -36,8 +40,14 @@ namespace castello::lab {
 /// The database as it lies on the disk, whether etcd works or not. Errors: Unknown (there is none).
 [[nodiscard]] CallResult<QByteArray> etcdDatabase(GuestPark &park, const TalosMachine &machine);
 
-/// How far the member's data go. Errors: Unavailable when its etcd does not run.
-[[nodiscard]] CallResult<quint64> etcdIndex(const TalosMachine &machine);
+struct MemberStatus
+{
+    quint64 index = 0; ///< how far the member's data go
+    quint64 leader = 0;
+};
+
+/// Errors: Unavailable when its etcd does not run.
+[[nodiscard]] CallResult<MemberStatus> etcdStatus(const TalosMachine &machine);
 
 /// Errors: FailedPrecondition right after a start, Unimplemented on a worker.
 /// Source: Talos v1.9 to v1.14 machined, EtcdRecover.

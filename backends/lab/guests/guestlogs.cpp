@@ -16,6 +16,8 @@ namespace {
 
 constexpr qint64 kServiceLogBytes = 1 << 20;
 constexpr qint64 kContainerLogBytes = 10 << 20; ///< containerLogMaxSize
+const QString kExitedId = u"0f109b3b5494"_s;
+const QString kRunningId = u"9a711830e24e"_s;
 
 struct LogWriter
 {
@@ -61,6 +63,35 @@ QString messageOf(const ServiceState &service)
                                   : u"Health check failed: context deadline exceeded"_s;
 }
 
+/// Talos passes the file of the container runtime on: `TIME STREAM TAG TEXT`.
+CallResult<GuestLog> containerLog(
+    const GuestPark &park, const TalosMachine &machine, const QString &id)
+{
+    const QList<GuestContainer> containers = staticPodContainers(machine);
+    const auto container = std::ranges::find_if(containers,
+        [&id](const GuestContainer &it) { return it.id == id || it.id.startsWith(id + u':'); });
+    if (container == containers.cend()) {
+        return std::unexpected(
+            CallError {CallCode::Unknown, u"container \"%1\" not found"_s.arg(id)});
+    }
+    const QString name = id.section(u':', 1, 1);
+    const Scheduler::Time start = machine.session().events.value(0).time;
+    if (container->id.endsWith(kExitedId)) {
+        const auto trouble = machine.session().troubles.constFind(name);
+        const QString line = trouble == machine.session().troubles.cend() ? u"command failed"_s
+            : trouble->lastLogLine.isEmpty()                              ? trouble->words
+                                                                          : trouble->lastLogLine;
+        return lastWords(stampOf(start) + " stderr F " + line.toUtf8());
+    }
+    GuestLog log = steadyLog(
+        {name, start, park.mishaps.hits(Mishap::NoisyLog, name)}, kContainerLogBytes, park.now());
+    log.line = [line = log.line](qint64 number) -> QByteArray {
+        QByteArray text = line(number);
+        return text.insert(text.indexOf(' '), " stderr F");
+    };
+    return log;
+}
+
 } // namespace
 
 qint64 GuestLog::startOfTail(qint64 lines) const
@@ -93,33 +124,54 @@ void noteServiceEvents(TalosMachine &machine, Scheduler::Time now)
     }
 }
 
+QList<GuestContainer> staticPodContainers(const TalosMachine &machine)
+{
+    QList<GuestContainer> containers;
+    const MachineSession &session = machine.session();
+    const bool hasKubeletRun = session.kubelet.isOn() || session.hasReachedApi;
+    if (!hasKubeletRun || !machine.disk().hasEtcdData) {
+        return containers;
+    }
+    for (const QString &name : session.podSettings.keys()) {
+        const QString prefix = u"kube-system/%1-%2:%1:"_s.arg(name, machine.hostname());
+        const QString state = session.troubles.value(name).state;
+        const bool crashes = state == u"CrashLoopBackOff" || state == u"Error";
+        containers.append({prefix.section(u':', 0, 0), u"SANDBOX_READY"_s});
+        if (crashes || (state.isEmpty() && name != u"kube-apiserver")) {
+            containers.append({prefix + kExitedId, u"CONTAINER_EXITED"_s});
+        }
+        if (state.isEmpty()) {
+            containers.append({prefix + kRunningId, u"CONTAINER_RUNNING"_s});
+        }
+    }
+    return containers;
+}
+
 CallResult<GuestLog> machineLog(
     const GuestPark &park, const TalosMachine &machine, const QString &id)
 {
+    if (id.contains(u'/')) {
+        return containerLog(park, machine, id);
+    }
+    // Source: Talos v1.13.9 internal/pkg/containers/image/image.go, which logs each failed attempt.
+    if (id == u"machined" && park.mishaps.hits(Mishap::RegistryAway)) {
+        return lastWords("retrying error: " + pullTrouble(park, machine, u"installer"_s).toUtf8());
+    }
     const MachineSession &session = machine.session();
-    const auto trouble = session.troubles.constFind(id.section(u':', -1));
+    const auto trouble = session.troubles.constFind(id);
     if (trouble != session.troubles.cend() && !trouble->lastLogLine.isEmpty()) {
         return lastWords(trouble->lastLogLine.toUtf8());
     }
-    const TalosCluster *cluster = machine.cluster(park);
-    const Pod *pod = cluster != nullptr
-        ? cluster->kubernetes.findPod(id.section(u'/', 1).section(u':', 0, 0))
-        : nullptr;
     const auto started = std::ranges::find_if(session.events, [&id](const ServiceEvent &event) {
         return event.service == id && event.state == u"Running";
     });
-    if (trouble == session.troubles.cend() && pod != nullptr
-        && pod->kubernetesNode == machine.hostname()) {
-        return podLog(*pod, true, park.now());
-    }
     if (trouble == session.troubles.cend() && started != session.events.cend()) {
         return steadyLog({id, started->time, park.mishaps.hits(Mishap::NoisyLog, id)},
             kServiceLogBytes,
             park.now());
     }
-    return std::unexpected(CallError {CallCode::Unknown,
-        id.contains(u'/') ? u"container \"%1\" not found"_s.arg(id)
-                          : u"log \"%1\" was not registered"_s.arg(id)});
+    return std::unexpected(
+        CallError {CallCode::Unknown, u"log \"%1\" was not registered"_s.arg(id)});
 }
 
 GuestLog kernelLog(const TalosMachine &machine)

@@ -24,7 +24,18 @@ struct GuestLog
 /// To be called whenever a machine's services may have changed.
 void noteServiceEvents(TalosMachine &machine, Scheduler::Time now);
 
-/// Of a service, or of `NAMESPACE/POD:CONTAINER`. Errors: Unknown (it has written none).
+struct GuestContainer
+{
+    QString id; ///< `NAMESPACE/POD:CONTAINER:ID`
+    QString status; ///< `CONTAINER_RUNNING`, `CONTAINER_EXITED`
+};
+
+/// The containers of the static pods. Controller manager and scheduler also have an exited one,
+/// because they fail until the API server answers. Source: recorded from Talos v1.13.9.
+[[nodiscard]] QList<GuestContainer> staticPodContainers(const TalosMachine &machine);
+
+/// Of a service, or of `NAMESPACE/POD:CONTAINER[:ID]`. Without an ID, Talos takes the first
+/// container of that name, which may have exited. Errors: Unknown (it has written none).
 [[nodiscard]] CallResult<GuestLog> machineLog(
     const GuestPark &park, const TalosMachine &machine, const QString &id);
 [[nodiscard]] GuestLog kernelLog(const TalosMachine &machine);

@@ -3,6 +3,7 @@
 #include "backends/lab/guests/guestpark.h"
 
 #include "backends/lab/guests/guestlogs.h"
+#include "backends/lab/guests/objects/conditions.h"
 #include "backends/lab/guests/objects/disruptionbudget.h"
 #include "backends/lab/guests/storage/longhornreplicas.h"
 #include "backends/lab/guests/storage/persistentvolumes.h"
@@ -47,10 +48,11 @@ void GuestPark::poweredOn(const GuestHardware &hardware)
 
 TalosMachine &GuestPark::start(const GuestHardware &hardware, const TalosImage &image)
 {
-
     auto &machine = m_machines[hardware.vmid];
     if (!machine) {
         machine = std::make_unique<TalosMachine>(hardware.vmid);
+        machine->disk().longhornDiskUuid = QUuid::createUuidV5(hardware.smbiosUuid, timeText(now()))
+                                               .toString(QUuid::WithoutBraces);
     }
     machine->powerOn(hardware, image, m_random);
     settle();
@@ -237,7 +239,8 @@ ControllerInputs GuestPark::inputsOf(const TalosCluster &cluster) const
             continue;
         }
         if (cluster.kubernetes.findNode(machine->hostname())) {
-            inputs.labelled.append({machine->hostname(), config->labels});
+            inputs.labelled.append(
+                {machine->hostname(), config->labels, machine->disk().longhornDiskUuid});
         }
         if (machine->stage() == TalosMachine::Stage::Running) {
             inputs.running.append(machine->hostname());
@@ -271,9 +274,10 @@ void GuestPark::tickControllers(TalosCluster &cluster)
     const StorageWorld storage {objects, cluster.kubernetes, backups, mishaps, now()};
     cluster.volumes.tick(storage, inputs.running);
     cluster.backups.tick(storage, cluster.volumes);
-    keepLonghornReplicas(objects, cluster.kubernetes, cluster.volumes, mishaps, now());
+    cluster.replicas.tick(storage, cluster.volumes, updateLonghornNodes(storage, inputs.labelled));
     cluster.schedule.setTimers(cluster.workloads.timers() + cluster.flux.timers()
-            + cluster.certificates.timers() + cluster.volumes.timers() + cluster.backups.timers(),
+            + cluster.certificates.timers() + cluster.volumes.timers() + cluster.backups.timers()
+            + cluster.replicas.timers(),
         now());
 }
 
@@ -335,7 +339,7 @@ void GuestPark::finishResets()
             disk.config.reset();
         }
         if (order.wipesEverything || order.wipesEphemeral) {
-            disk.hasEtcdData = false;
+            disk.hasEtcdData = disk.hasKubeletCertificate = false;
             disk.etcdMember = 0;
             disk.cluster = nullptr;
             disk.uploadedEtcd.clear();

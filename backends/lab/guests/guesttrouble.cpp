@@ -60,6 +60,16 @@ QMap<QString, GuestTrouble> troublesOf(const GuestPark &park, const TalosMachine
             found.insert(trouble.part, trouble);
         }
     }
+    for (const auto &[part, pod] : machine.session().podSettings.asKeyValueRange()) {
+        if (!pod.removedFlag.isEmpty()) {
+            found.insert(part,
+                {{},
+                    part,
+                    u"CrashLoopBackOff"_s,
+                    u"back-off restarting failed container"_s,
+                    u"Error: unknown flag: --"_s + pod.removedFlag});
+        }
+    }
     // No boot is counted, so that nothing leads back. Source: siderolabs/omni#1552.
     if (machine.disk().upgraded
         && park.mishaps.hits(Mishap::PanickingRelease, machine.image().version)) {

@@ -70,15 +70,14 @@ void KubernetesCluster::heartbeat(const QString &name, Scheduler::Time now, bool
     }
 }
 
-void KubernetesCluster::mirrorStaticPods(const QString &name, const QMap<QString, QString> &images)
+void KubernetesCluster::mirrorStaticPod(
+    const QString &machine, const QString &app, const QString &image, const QString &version)
 {
-    if (images.isEmpty()) {
-        return;
-    }
     for (Pod &pod : m_pods) {
-        if (pod.owner == Pod::Owner::Machine && pod.kubernetesNode == name
-            && images.value(pod.app, pod.image) != pod.image) {
-            pod.image = images[pod.app];
+        if (pod.owner == Pod::Owner::Machine && pod.app == app && pod.kubernetesNode == machine
+            && pod.configVersion != version) {
+            pod.image = image.isEmpty() ? pod.image : image;
+            pod.configVersion = version;
             pod.resourceVersion = nextVersion();
         }
     }

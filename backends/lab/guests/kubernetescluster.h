@@ -74,6 +74,7 @@ struct Pod : PodTemplate
     Scheduler::Time created {};
     bool isReady = false;
     bool isNoisy = false;
+    QString configVersion; ///< of a static pod
     Scheduler::Time readySince {}; ///< when isReady last changed
 };
 
@@ -94,8 +95,9 @@ public:
     void registerNode(const KubernetesNodeInfo &info, Scheduler::Time now);
     /// A kubelet lives. Nothing when its object was deleted: a kubelet registers at its start only.
     void heartbeat(const QString &name, Scheduler::Time now, bool hasApiServer = true);
-    /// Shows the images that they run, by their apps.
-    void mirrorStaticPods(const QString &name, const QMap<QString, QString> &images);
+    /// Updates the mirror pod of a static pod. An empty image leaves the image as it is.
+    void mirrorStaticPod(
+        const QString &machine, const QString &app, const QString &image, const QString &version);
     /// All pods of a DaemonSet get another image.
     void setDaemonImage(const QString &app, const QString &image);
     /// Moves readiness on and finds places for pods that wait.

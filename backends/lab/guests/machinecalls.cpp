@@ -36,6 +36,7 @@ QStringList rolesFor(MachineMethod method)
     case MachineMethod::ImagePull:
     case MachineMethod::Reboot:
         return {kAdmin, kOperator};
+    case MachineMethod::Containers:
     case MachineMethod::Dmesg:
     case MachineMethod::Events:
     case MachineMethod::Hostname:

@@ -15,6 +15,7 @@ namespace castello::lab {
 enum class MachineMethod {
     ApplyConfiguration,
     Bootstrap,
+    Containers,
     Copy,
     Dmesg,
     EtcdForfeitLeadership,

@@ -11,6 +11,7 @@
 #include "backends/lab/guests/objects/eventrecorder.h"
 #include "backends/lab/guests/objects/workloadcontrollers.h"
 #include "backends/lab/guests/storage/longhornbackups.h"
+#include "backends/lab/guests/storage/longhornreplicas.h"
 
 namespace castello::lab {
 
@@ -30,6 +31,7 @@ struct TalosCluster
     EventRecorder events {};
     LonghornVolumes volumes {};
     LonghornBackups backups {};
+    LonghornReplicas replicas {};
     ControllerSchedule schedule {};
 };
 

@@ -172,8 +172,8 @@ void TalosMachine::tickRollout(Scheduler::Time now)
         return;
     }
     const MachineConfig &config = *m_disk.config;
-    const bool differs
-        = s.kubeletVersion != config.kubernetesVersion || s.staticPods != config.images;
+    const bool differs = s.kubeletVersion != config.kubernetesVersion
+        || s.staticPods != config.images || s.podSettings != config.staticPods;
     if (!s.rollout.update(differs, now) && s.kubelet.isOn()) {
         return;
     }
@@ -183,8 +183,9 @@ void TalosMachine::tickRollout(Scheduler::Time now)
         s.isRegistered = false;
     }
     const QString apiServer = u"kube-apiserver"_s;
-    if (std::exchange(s.staticPods, config.images).value(apiServer)
-        != config.images.value(apiServer)) {
+    s.staticPods = config.images;
+    if (std::exchange(s.podSettings, config.staticPods).value(apiServer)
+        != config.staticPods.value(apiServer)) {
         s.apiServer.update(false, now);
     }
 }
@@ -246,11 +247,14 @@ void TalosMachine::tickKubelet(GuestPark &park)
         = known && known->isServing && s.kubelet.isOn() && !s.resetOrder && !park.isIsolated(*this);
     if (s.registration.update(reachesApi, park.now()) && !s.isRegistered) {
         known->kubernetes.registerNode(kubernetesNodeInfo(), park.now());
-        s.isRegistered = true;
+        s.isRegistered = s.hasReachedApi = m_disk.hasKubeletCertificate = true;
     }
     if (reachesApi && s.isRegistered) {
         known->kubernetes.heartbeat(hostname(), park.now(), isApiServerUp());
-        known->kubernetes.mirrorStaticPods(hostname(), s.staticPods);
+        for (const auto &[app, settings] : std::as_const(s.podSettings).asKeyValueRange()) {
+            known->kubernetes.mirrorStaticPod(
+                hostname(), app, s.staticPods.value(app), settings.version);
+        }
     }
     s.wasReady = s.wasReady || unmetConditions(park).isEmpty();
 }

@@ -45,6 +45,8 @@ struct MachineDisk
     quint64 etcdMember = 0;
     TalosCluster *cluster = nullptr; ///< whose etcd data it holds
     QByteArray uploadedEtcd {}; ///< a snapshot that waits for its recovery
+    bool hasKubeletCertificate = false; ///< issued when the kubelet first reaches an API server
+    QString longhornDiskUuid {}; ///< differs from that of every other VM
     std::optional<TalosImage>
         upgraded {}; ///< what starts, in place of the image that it was born of
     std::optional<TalosImage> fallback {}; ///< in the other slot
@@ -98,6 +100,8 @@ struct MachineSession
     bool hasInstalled = false; ///< an upgrade
     QString kubeletVersion; ///< that runs
     QMap<QString, QString> staticPods; ///< their images, as they run
+    QMap<QString, StaticPodSettings> podSettings; ///< with which the static pods were started
+    bool hasReachedApi = false; ///< the kubelet has, since this start
     Delayed rollout {std::chrono::seconds(10)}; ///< until it runs what its config has come to say
     QList<ServiceEvent> events; ///< oldest first
     QMap<QString, ServiceEvent> lastEvents; ///< by service
@@ -146,7 +150,7 @@ public:
 
 private:
     [[nodiscard]] KubernetesNodeInfo kubernetesNodeInfo() const;
-    /// What has another image in the config starts again.
+    /// Restarts the kubelet or a static pod after its part of the config has changed.
     void tickRollout(Scheduler::Time now);
 
     int m_vmid;

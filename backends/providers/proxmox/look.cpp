@@ -121,6 +121,9 @@ Async<void> lookForImages(ProxmoxPointer cluster, ProviderWorld *world, std::sto
     for (const auto &[host, way] : ways.asKeyValueRange()) {
         if (isShared && !world->hasImage.isEmpty()) {
             world->hasImage.insert(host, world->hasImage.first());
+            if (!world->hostsReceivingImage.isEmpty()) {
+                world->hostsReceivingImage.append(host);
+            }
             continue;
         }
         const QString file
@@ -131,6 +134,9 @@ Async<void> lookForImages(ProxmoxPointer cluster, ProviderWorld *world, std::sto
             co_return std::unexpected(image.error());
         }
         world->hasImage.insert(host, image && image->kind == ImageState::Kind::Whole);
+        if (image && image->kind == ImageState::Kind::Coming) {
+            world->hostsReceivingImage.append(host);
+        }
     }
     co_return {};
 }

@@ -40,7 +40,10 @@ Async<QStringList> findLeftVolumes(
             co_return std::unexpected(volumes.error());
         }
         for (const ProxmoxVolume &volume : volumes.value_or(QList<ProxmoxVolume>())) {
-            left.append(volume.id);
+            // Proxmox VE 9.2.11 lists every import image, whatever VMID it is asked for.
+            if (!volume.id.contains(u":import/") && !volume.id.contains(u":backup/")) {
+                left.append(volume.id);
+            }
         }
     }
     co_return left;

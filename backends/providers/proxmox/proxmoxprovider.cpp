@@ -174,6 +174,12 @@ Async<QList<Diagnostic>> ProxmoxProvider::preflight(
     return checkCluster(m_cluster, std::move(created), std::move(stop));
 }
 
+Async<QList<Diagnostic>> ProxmoxProvider::preflightChanges(
+    QList<Machine> changed, std::stop_token stop) const
+{
+    return checkChanges(m_cluster, std::move(changed), std::move(stop));
+}
+
 Async<QList<ObservedVm>> ProxmoxProvider::findHidden(
     QList<Step> created, std::stop_token stop) const
 {

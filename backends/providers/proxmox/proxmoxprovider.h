@@ -26,6 +26,8 @@ public:
         VmRef vm, std::stop_token stop) const override;
     [[nodiscard]] Async<QList<Diagnostic>> preflight(
         QList<Machine> created, std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<Diagnostic>> preflightChanges(
+        QList<Machine> changed, std::stop_token stop) const override;
     [[nodiscard]] Async<QList<ObservedVm>> findHidden(
         QList<Step> created, std::stop_token stop) const override;
     [[nodiscard]] Async<StepResult> perform(

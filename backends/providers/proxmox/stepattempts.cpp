@@ -6,6 +6,8 @@
 #include "backends/providers/proxmox/vmplaces.h"
 #include "model/base/text.h"
 
+#include <algorithm>
+
 namespace castello {
 
 namespace {
@@ -55,6 +57,18 @@ Async<QString> explainRemains(
     co_return std::unexpected(std::move(error));
 }
 
+Async<QString> describeLock(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)
+{
+    const QStringList hosts {step.host.value_or(HostRef()).host};
+    const auto tasks
+        = (co_await cluster->client->runningTasks(hosts, stop)).value_or(QList<ObservedTask>());
+    const auto holder = std::ranges::find(tasks, step.vm, &ObservedTask::subject);
+    co_return holder == tasks.cend() || step.vm.isEmpty()
+        ? Text::tr("a lock of Proxmox that something else holds")
+        : Text::tr("a lock of Proxmox, held by a task that %1", "%1: shuts VM 420 down")
+              .arg(holder->text);
+}
+
 } // namespace
 
 Async<QString> attemptStep(StepFunction function,
@@ -93,8 +107,12 @@ Async<QString> attemptStep(StepFunction function,
         if ((!wasLocked && !wasLate) || attempt + 1 == kAttempts) {
             co_return result;
         }
-        context->report(wasLocked ? Text::tr("a lock of Proxmox that something else holds")
-                                  : Text::tr("another look at VM %1").arg(step.vm));
+        if (wasLocked) {
+            CASTELLO_CO_TRY(lock, describeLock(cluster, step, stop));
+            context->report(lock);
+        } else {
+            context->report(Text::tr("another look at VM %1").arg(step.vm));
+        }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(pauseAfter(attempt, step), stop));
     }
 }

@@ -9,7 +9,10 @@
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 
+#include <QDir>
 #include <QFile>
+#include <QFileInfo>
+#include <QLockFile>
 
 #include <mutex>
 
@@ -47,6 +50,16 @@ public:
     [[nodiscard]] Result<void> change(const std::function<void(YamlValue &)> &edit)
     {
         const std::scoped_lock lock(m_mutex);
+        QDir().mkpath(QFileInfo(m_path).absolutePath());
+        QLockFile otherProcesses(m_path + QStringLiteral(".lock"));
+        otherProcesses.setStaleLockTime(0); // only the end of its owner frees it
+        // In a folder that cannot be written, the write below fails with the better message.
+        if (!otherProcesses.tryLock(std::chrono::minutes(2))
+            && otherProcesses.error() == QLockFile::LockFailedError) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("another program is changing %1; wait until it has finished and try again")
+                    .arg(m_path));
+        }
         return load()
             .and_then([&](YamlValue entries) {
                 edit(entries);

@@ -17,5 +17,6 @@ target_sources(castello_model PRIVATE
     ingresscomponents.cpp
     manifestfolder.cpp
     observability.cpp
+    partlists.cpp
     renovate.cpp
 )

@@ -3,6 +3,7 @@
 // Source: Longhorn 1.12.1, chart/templates/default-resource.yaml and its CRDs.
 #include "model/generate/flux/backupcomponents.h"
 
+#include "model/castle/machine.h"
 #include "model/versions/locks.h"
 #include "model/yaml/yamlpath.h"
 
@@ -12,8 +13,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-FluxComponent scheduleComponent(const Backups &backups)
+FluxComponent scheduleComponent(const Castle &castle)
 {
+    const Backups &backups = *castle.components.backups;
+    const QString id = castleIdOrRehearsalId(castle).toString(QUuid::WithoutBraces);
     YamlValue job = kubernetesObject(
         u"longhorn.io/v1beta2"_s, u"RecurringJob"_s, kBackupJob, u"longhorn-system"_s);
     job.insert(u"spec"_s,
@@ -23,6 +26,7 @@ FluxComponent scheduleComponent(const Backups &backups)
             {u"cron"_s, backups.schedule},
             {u"retain"_s, backups.retain},
             {u"concurrency"_s, 2},
+            {u"labels"_s, YamlValue::mapping({{kCastleLabel, id}})},
             {u"groups"_s,
                 YamlValue::sequence({u"default"_s})}, // volumes without a job of their own
         }));
@@ -64,7 +68,7 @@ YamlValue withBackupTarget(YamlValue values, const Backups &backups)
 
 QList<FluxComponent> backupComponents(const Castle &castle)
 {
-    QList<FluxComponent> components {scheduleComponent(*castle.components.backups)};
+    QList<FluxComponent> components {scheduleComponent(castle)};
     if (isUsed(castle, Product::SnapshotController)) {
         components.append(snapshotControllerComponent(castle));
     }

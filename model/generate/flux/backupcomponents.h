@@ -10,6 +10,8 @@ namespace castello {
 inline constexpr QLatin1StringView kBackupsSecret {"castello-backups"};
 /// The RecurringJob; it prunes the backups that bear its name as a label.
 inline constexpr QLatin1StringView kBackupJob {"castello-backups"};
+/// The label of a backup that holds the id of the castle.
+inline constexpr QLatin1StringView kCastleLabel {"castello-castle"};
 
 /// The values of Longhorn's chart with the target.
 [[nodiscard]] YamlValue withBackupTarget(YamlValue values, const Backups &backups);

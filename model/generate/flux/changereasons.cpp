@@ -3,6 +3,7 @@
 #include "model/generate/flux/changereasons.h"
 
 #include "model/base/text.h"
+#include "model/generate/flux/backupcomponents.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/renovate.h"
 #include "model/yaml/yamlemitter.h"
@@ -84,6 +85,11 @@ QStringList reasonsOfChanges(const Castle &castle,
     tell(goes("jobEnabled: false"), Text::tr("Longhorn checks an upgrade before it begins"));
     tell(comes("storageReservedPercentageForDefaultDisk"),
         Text::tr("Longhorn reserves 10 % of new disks instead of 30 %, and fills disks to 90 %"));
+    tell(comes("offlineReplicaRebuilding"),
+        Text::tr("Longhorn also rebuilds the replicas of detached volumes"));
+    tell(comes(kCastleLabel.data()),
+        Text::tr("new backups are labelled with the castle's id, so that a restore does not take "
+                 "those of another castle"));
     tell(comes("waitStrategy"),
         Text::tr("releases are ready only once their LoadBalancer addresses are assigned"));
     tell(goes("permanent: true"),

@@ -49,6 +49,8 @@ FluxComponent longhornComponent(const Castle &castle)
                 {u"defaultDataPath"_s, kLonghornPath},
                 {u"defaultReplicaCount"_s, replicas}, // of volumes made in another way
                 {u"nodeDrainPolicy"_s, u"block-if-contains-last-replica"_s},
+                // Otherwise a detached volume is never rebuilt, and blocks drains.
+                {u"offlineReplicaRebuilding"_s, true},
                 // Else whatever uninstalls the chart takes every volume along; a deploy that is to
                 // do so says it to Longhorn itself.
                 {u"deletingConfirmationFlag"_s, false},

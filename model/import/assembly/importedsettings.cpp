@@ -178,6 +178,8 @@ void settleSettings(Assembly &assembly)
         castle.cluster.dnsDomain = domain;
     }
     assembly.record(Fact::DnsDomain, u"cluster.dnsDomain"_s, castle.cluster.dnsDomain);
+    castle.sources.imageFactory = found.told(Fact::ImageFactory).text;
+    assembly.record(Fact::ImageFactory, u"sources.imageFactory"_s, castle.sources.imageFactory);
     settlePodNetwork(assembly);
     castle.cluster.workloadsOnControlPlanes
         = !found.told(Fact::WorkloadsOnControlPlanes).text.isEmpty();

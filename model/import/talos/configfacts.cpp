@@ -89,6 +89,12 @@ void takeVersions(const Config &config, FoundCluster &found)
     for (const ForeignValue &extension : allItems(config, {u"machine.install.extensions"})) {
         takeExtension(extension[u"image"], found);
     }
+    static const QRegularExpression ofFactory(
+        uR"(\A([^/]+)/(?:\w+-)?installer[\w-]*/[0-9a-f]{64}[:@])"_s);
+    if (const QString server = ofFactory.match(installer.text()).captured(1);
+        !server.isEmpty() && server != u"factory.talos.dev") {
+        found.tell(Fact::ImageFactory, installer, u"https://"_s + server);
+    }
     static const QRegularExpression usualInstaller(
         uR"(siderolabs/installer[:@]|/[0-9a-f]{64}[:@])"_s);
     if (installer.isSaid() && whyUnresolved(installer.text()).isEmpty()

@@ -41,6 +41,13 @@ QStringList dataPlaces(const ObservedVm &vm)
     return places;
 }
 
+/// In a VM that was made by hand, all disks look like that.
+bool wasAddedByHand(const ObservedVm &vm, const QString &place)
+{
+    return vm.proxmox.handMadeDisks.contains(place)
+        && !vm.proxmox.handMadeDisks.contains(kSystemDisk);
+}
+
 using Places = QMap<QString, QString>; ///< volume → `scsi1`
 
 /// Gives volumes the disks of their size, in order, and takes both off the lists.
@@ -66,6 +73,7 @@ Places matchDataDisks(const Machine &machine, const ObservedVm &vm)
     QStringList places = dataPlaces(vm);
     QStringList volumes = machine.dataDisks.keys();
     Places matched = takeAlike(machine, vm, volumes, places);
+    places.removeIf([&vm](const QString &it) { return wasAddedByHand(vm, it); });
     if (places.size() < volumes.size()) {
         return matched; // one is missing, and another may have to grow: nobody knows which
     }
@@ -137,7 +145,8 @@ QStringList surplusDisks(const Machine &machine, const ObservedVm &vm)
 bool canTellDisks(const Machine &machine, const ObservedVm &vm)
 {
     const QList<DiskMatch> disks = matchDisks(machine, vm).sliced(1);
-    const bool hasSurplus = !surplusDisks(machine, vm).isEmpty();
+    const bool hasSurplus = std::ranges::any_of(
+        surplusDisks(machine, vm), [&vm](const QString &it) { return !wasAddedByHand(vm, it); });
     const auto isClear = [&](const DiskMatch &disk) {
         const auto alike = std::ranges::count_if(
             machine.dataDisks, [&disk](Mebibytes other) { return isAlike(disk.asked, other); });

@@ -127,6 +127,56 @@ void addDiskNotes(PlanDraft &draft, const QList<Machine> &machines)
     }
 }
 
+QString attachmentText(const NetworkAttachment &attachment)
+{
+    return attachment.vlan
+        ? Text::tr("%1 with VLAN %2").arg(attachment.bridge).arg(*attachment.vlan)
+        : attachment.bridge;
+}
+
+/// A machine on another VLAN or bridge would lose the rest of the cluster, so neither is changed.
+void addKeptValueNotes(PlanDraft &draft, const QString &key, const QList<Machine> &machines)
+{
+    const ProxmoxSettings provider = proxmoxOf(draft.castle.providers.value(key));
+    QMap<QString, QStringList> kept; // the machines, by the difference
+    for (const Machine &machine : machines) {
+        const ObservedVm vm = draft.ownership.ours.value(machine.id);
+        for (const MachineInterface &card : machine.interfaces) {
+            const NetworkAttachment wanted {provider.bridges.value(card.network),
+                draft.castle.networks.value(card.network).vlan};
+            const NetworkAttachment found
+                = vm.proxmox.attachments.value(card.mac.toString(), wanted);
+            if (found != wanted && vm.address == machine.address()) { // a new address moves it
+                kept[Text::tr("the network %1 is on %2, the castle says %3")
+                         .arg(card.network, attachmentText(found), attachmentText(wanted))]
+                    .append(machine.name);
+            }
+        }
+        if (!vm.storages.isEmpty() && !vm.storages.contains(provider.diskStorage)
+            && !(isCloned(draft, vm.host) && provider.linkedClone.value_or(true)
+                && machine.dataDisks.isEmpty())) {
+            kept[Text::tr("the disks are on %1, the castle says %2")
+                     .arg(vm.storages.join(", "_L1), provider.diskStorage)]
+                .append(machine.name);
+        }
+        if (const VmidRange &range = machine.proxmox.vmids;
+            !vm.id.isEmpty() && !range.contains(vm.id.toInt())) {
+            kept[Text::tr("the VMID is outside the range %1-%2").arg(range.first).arg(range.last)]
+                .append(machine.name);
+        }
+        if (!vm.id.isEmpty() && vm.pool != provider.pool && !vm.pool.isEmpty()) {
+            kept[Text::tr("the pool is %1, the castle says %2").arg(vm.pool, provider.pool)].append(
+                machine.name);
+        }
+    }
+    for (const auto &[difference, names] : kept.asKeyValueRange()) {
+        draft.plan.notes.append(Text::tr(
+            "existing VMs keep the old value (%1): %2. Change them in Proxmox; only new VMs "
+            "get the castle's value")
+                .arg(names.join(", "_L1), difference));
+    }
+}
+
 void addHaNote(PlanDraft &draft, const QList<Machine> &machines)
 {
     QStringList names;
@@ -243,6 +293,18 @@ public:
         return machine;
     }
 
+    [[nodiscard]] QStringList lossesOf(const ObservedVm &vm) const override
+    {
+        QStringList losses;
+        for (const QString &volume : vm.proxmox.unusedDisks) {
+            losses.append(Text::tr("the unused disk %1").arg(volume));
+        }
+        if (vm.proxmox.hasSnapshots) {
+            losses.append(Text::tr("all snapshots of the VM"));
+        }
+        return losses;
+    }
+
     void addNotes(PlanDraft &draft, const QString &provider) const override
     {
         QList<Machine> staying;
@@ -260,6 +322,7 @@ public:
             }
         }
         addDiskNotes(draft, staying);
+        addKeptValueNotes(draft, provider, staying);
         addHaNote(draft, staying);
     }
 };

@@ -63,6 +63,14 @@ struct VmidRange
     friend bool operator==(const VmidRange &, const VmidRange &) = default;
 };
 
+/// Where a network interface is plugged in.
+struct NetworkAttachment
+{
+    QString bridge;
+    std::optional<int> vlan;
+    friend bool operator==(const NetworkAttachment &, const NetworkAttachment &) = default;
+};
+
 /// What only a VM on Proxmox VE has: as a group asks for it, or as it was seen.
 struct ProxmoxOptions
 {
@@ -72,6 +80,9 @@ struct ProxmoxOptions
     bool isUnderHa = false; ///< only seen
     QStringList
         unusedDisks {}; ///< only seen: volumes that somebody detached, which keep their room
+    QMap<QString, NetworkAttachment> attachments {}; ///< only seen, by MAC address
+    QStringList handMadeDisks {}; ///< only seen: places of disks without the options that ours have
+    bool hasSnapshots = false; ///< only seen
     friend bool operator==(const ProxmoxOptions &, const ProxmoxOptions &) = default;
 };
 

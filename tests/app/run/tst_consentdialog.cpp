@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/consentdialog.h"
+#include "app/widgets/style/appstyle.h"
 #include "model/plan/plandraft.h"
 #include "tests/support/says.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -46,6 +48,8 @@ private Q_SLOTS:
     void worksByKeyboard();
     void cancelIsTheDefault();
     void enterPressesTheButtonThatHasTheKeyboard();
+    void aLossOfDataMustBeAccepted();
+    void labelsShowMarkupAsText();
 };
 
 void TestConsentDialog::deployIsAYesAway()
@@ -124,7 +128,7 @@ void TestConsentDialog::tellsWhatBecomesOfEachVolume()
     auto *waiver = dialog.findChild<QCheckBox *>(u"consentWithoutData"_s);
     waiver->click();
     CASTELLO_SAYS(volumes->item(39)->text(), u"is lost");
-    QCOMPARE(dialog.plan().steps.size(), 1);
+    QVERIFY(dialog.plan().steps.last().kind == StepKind::ListVolumes);
     waiver->click();
     QVERIFY(dialog.plan() == plan);
 }
@@ -186,6 +190,26 @@ void TestConsentDialog::enterPressesTheButtonThatHasTheKeyboard()
     go->setFocus();
     QTest::keyClick(go, Qt::Key_Return);
     QCOMPARE(accepted.size(), 1);
+}
+
+void TestConsentDialog::aLossOfDataMustBeAccepted()
+{
+    Plan plan = planWith(Plan::Purpose::Deploy, Action::Replace);
+    plan.volumes = {{u"shop/data"_s, qint64(1) << 30, VolumeChange::Fate::Lost}};
+    ConsentDialog dialog(plan, Castle(), Place::Lab, 20);
+    dialog.open();
+    const auto *go = dialog.findChild<QPushButton *>(u"consentGo"_s);
+    QVERIFY(!go->isEnabled() && !dialog.plan().allowsDataLoss);
+    dialog.findChild<QCheckBox *>(u"consentDataLoss"_s)->click();
+    QVERIFY(go->isEnabled() && dialog.plan().allowsDataLoss);
+}
+
+void TestConsentDialog::labelsShowMarkupAsText()
+{
+    applyStyle(*qApp);
+    QLabel label(u"<b>lan</b>"_s);
+    label.ensurePolished();
+    QCOMPARE(label.textFormat(), Qt::PlainText);
 }
 
 QTEST_MAIN(TestConsentDialog)

@@ -40,6 +40,11 @@ castello_add_test(tst_upkeep LINK castello_test_castlestage)
 castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_test_schema
     SHARDS 4 SWEEP goesOnAfterABlowAtEveryChange PROPERTIES COST 20 TIMEOUT 7200)
 castello_add_test(volumes/tst_volumeoperations LINK castello_test_castlestage)
+castello_add_test(tst_controlplanes LINK castello_test_castlestage)
+castello_add_test(volumes/tst_replicas LINK castello_test_castlestage)
+castello_add_test(volumes/tst_backups LINK castello_test_castlestage)
+castello_add_test(tst_proxmoxchanges LINK castello_test_castlestage)
+castello_add_test(flux/tst_existingrepository LINK castello_test_castlestage)
 
 castello_add_test(etcd/tst_etcdbackups LINK castello_engine)
 castello_add_test(flux/tst_ingresshosts LINK castello_engine)

@@ -8,9 +8,11 @@
 #include "backends/lab/guests/machinecalls.h"
 #include "backends/lab/guests/upgradecalls.h"
 #include "backends/talos/configdifference.h"
+#include "backends/talos/containers.h"
 #include "backends/talos/etcddata.h"
 #include "backends/talos/kubeconfigarchive.h"
 #include "backends/talos/talosresource.h"
+#include "backends/talos/talostroubles.h"
 #include "tests/backends/engine/guestcaller.h"
 
 #include <QTimeZone>
@@ -50,22 +52,36 @@ public:
     }
     Async<QList<Trouble>> troubles(std::stop_token stop) const override
     {
-        return ask<QList<Trouble>>(
-            MachineMethod::ServiceList,
+        return findTroubles(std::make_shared<const GuestMachine>(*this), std::move(stop));
+    }
+    Async<QList<TalosResource>> resources(
+        TalosResourceType type, std::stop_token stop) const override
+    {
+        return list(type, std::move(stop));
+    }
+    Async<QList<TalosContainer>> containers(std::stop_token stop) const override
+    {
+        return ask<QList<TalosContainer>>(
+            MachineMethod::Containers,
             Effect::Reads,
-            u"ServiceList"_s,
+            u"Containers"_s,
             [](GuestPark &, const lab::TalosMachine &machine) {
-                QList<Trouble> troubles;
-                for (const lab::ServiceState &service : lab::services(machine)) {
-                    if (service.state != u"Running"
-                        || !(service.isHealthy || service.isHealthUnknown)) {
-                        troubles.append({service.id, service.state, service.lastEvent});
-                    }
+                QList<TalosContainer> all;
+                for (const lab::GuestContainer &it : lab::staticPodContainers(machine)) {
+                    all.append(toTalosContainer(it.id, it.status));
                 }
-                for (const lab::GuestTrouble &pod : machine.staticPodTroubles()) {
-                    troubles.append({pod.part, pod.state, pod.words});
-                }
-                return troubles;
+                return all;
+            },
+            stop);
+    }
+    Async<QStringList> fileNames(QString folder, std::stop_token stop) const override
+    {
+        return ask<QStringList>(
+            MachineMethod::List,
+            Effect::Reads,
+            u"List %1"_s.arg(folder),
+            [folder](GuestPark &, const lab::TalosMachine &machine) {
+                return lab::listFolder(machine, folder);
             },
             stop);
     }
@@ -270,13 +286,17 @@ public:
                 stop),
             std::move(take));
     }
-    Async<quint64> etcdIndex(std::stop_token stop) const override
+    Async<EtcdStatus> etcdStatus(std::stop_token stop) const override
     {
-        return ask<quint64>(
+        return ask<EtcdStatus>(
             MachineMethod::EtcdStatus,
             Effect::Reads,
             u"EtcdStatus"_s,
-            [](GuestPark &, const lab::TalosMachine &machine) { return lab::etcdIndex(machine); },
+            [](GuestPark &, const lab::TalosMachine &machine) {
+                return lab::etcdStatus(machine).transform([](const lab::MemberStatus &status) {
+                    return EtcdStatus {status.index, status.leader != 0};
+                });
+            },
             stop);
     }
     Async<void> uploadEtcd(GivePiece give, std::stop_token stop) const override
@@ -448,14 +468,12 @@ private:
         TakePiece take,
         std::stop_token stop)
     {
-        const Work<lab::GuestLog> read = [source](
-                                             GuestPark &park, const lab::TalosMachine &machine) {
-            const QString pod
-                = source.pod.isEmpty() ? QString() : u"%1/%2:"_s.arg(source.space, source.pod);
-            return source.kind == LogSource::Kind::Kernel
-                ? lab::kernelLog(machine)
-                : lab::machineLog(park, machine, pod + source.name);
-        };
+        const Work<lab::GuestLog> read
+            = [source](GuestPark &park, const lab::TalosMachine &machine) {
+                  return source.kind == LogSource::Kind::Kernel
+                      ? lab::kernelLog(machine)
+                      : lab::machineLog(park, machine, talosLogId(source));
+              };
         for (std::optional<qint64> next;;) {
             CASTELLO_CO_TRY(log,
                 self.ask<lab::GuestLog>(MachineMethod::Logs, Effect::Reads, u"Logs"_s, read, stop));

@@ -49,9 +49,10 @@ public:
     }
 };
 
-Async<StageOutcome> planAndRun(
-    SitePointer site, Plan::Purpose purpose, QMap<StepId, StepKind> *running, std::stop_token stop)
+Async<StageOutcome> planAndRun(Stage *stage, Plan::Purpose purpose, std::stop_token stop)
 {
+    const SitePointer site = stage->open();
+    auto *running = &stage->runningSteps;
     StageOutcome outcome;
     const auto journal = takeJournal(*site);
     if (!journal) {
@@ -59,6 +60,10 @@ Async<StageOutcome> planAndRun(
     }
     CASTELLO_CO_TRY(planned, observeAndPlan(site, purpose, stop));
     outcome.plan = planned.plan;
+    outcome.plan.allowsDataLoss = stage->allowsDataLoss;
+    if (stage->confirmed) {
+        stage->confirmed(outcome.plan);
+    }
     const auto listen = [&outcome, running, clock = site->clock](const RunEvent &event) {
         outcome.said.append({clock->now(), event.error ? event.error->toString() : event.message});
         if (event.state == StepState::Running) {
@@ -116,7 +121,7 @@ std::shared_ptr<Site> Stage::open()
     };
     auto site = std::make_shared<Site>();
     site->castle = castleAt(castle, cloud);
-    site->castleId = kCastleId;
+    site->castleId = castle.id.value_or(kCastleId);
     site->isLab = true; // secrets are encrypted for whoever the key store knows
     site->contract = TalosContract::find(castle.versions.contract).value();
     site->filesFolder = m_folder.filePath(u"infrastructure"_s);
@@ -126,7 +131,9 @@ std::shared_ptr<Site> Stage::open()
                           : std::make_shared<VirtualClock>(universe.scheduler);
     site->time = [clock = site->clock] { return clock->now(); };
     site->keys = m_keys;
-    site->dnsToken = Secret("(rehearsal)");
+    site->dnsToken = m_keys->entries.value(
+        castle.components.certManager.value_or(CertManager()).dnsCredentials,
+        Secret("(rehearsal)"));
     const auto wire = std::make_shared<GuestWire>(
         GuestWire {universe.scheduler, universe.guests, passes, tells});
     site->network = std::make_shared<GuestNetwork>(wire);
@@ -168,8 +175,7 @@ std::shared_ptr<Site> Stage::open()
 std::optional<Result<StageOutcome>> Stage::run(Plan::Purpose purpose, std::stop_token stop)
 {
     runningSteps.clear();
-    return runInVirtualTime(
-        universe.scheduler, planAndRun(open(), purpose, &runningSteps, std::move(stop)));
+    return runInVirtualTime(universe.scheduler, planAndRun(this, purpose, std::move(stop)));
 }
 
 std::optional<Result<PlannedWorld>> Stage::plan(Plan::Purpose purpose)

@@ -48,6 +48,9 @@ public:
     bool isHasty = false;
     /// The folder of the journal; another one is another computer's, on which the same castle lies.
     QString journal = QStringLiteral("journal");
+    bool allowsDataLoss = false; ///< as --allow-data-loss
+    /// Sees each plan of run() before it is carried out; may be none.
+    std::function<void(const Plan &)> confirmed;
     QString castleFile; ///< its name in Site::filesFolder; empty = none, as in a rehearsal
 
     /// What becomes of a call that is made now (`POST /api2/json/nodes/pve/qemu`, `192.168.1.151

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/plan/diagnosis.h"
+#include "model/yaml/yamlreader.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
 
@@ -32,6 +33,44 @@ namespace castello::test {
 [[nodiscard]] inline Plan planOf(Stage &stage)
 {
     return stage.plan(Plan::Purpose::Deploy).value().value().plan;
+}
+
+[[nodiscard]] inline TalosPatch patchOf(const QByteArray &yaml)
+{
+    return {{readYaml(yaml).value()}};
+}
+
+/// Makes kube-apiserver exit at once, because Kubernetes has removed the flag.
+[[nodiscard]] inline TalosPatch crashingApiServerPatch()
+{
+    return patchOf("cluster: {apiServer: {extraArgs: {insecure-port: '0'}}}");
+}
+
+[[nodiscard]] inline qsizetype countApiServers(const Stage &stage)
+{
+    return std::ranges::count_if(stage.universe.guests.machines(),
+        [](const auto &entry) { return entry.second->isApiServerUp(); });
+}
+
+[[nodiscard]] inline QString notesOf(const Plan &plan)
+{
+    return plan.notes.join(u'\n');
+}
+
+[[nodiscard]] inline QString everythingSaid(const StageOutcome &outcome)
+{
+    QStringList lines = outcome.words;
+    for (const auto &[time, line] : outcome.said) {
+        lines.append(line);
+    }
+    return lines.join(u'\n');
+}
+
+/// Runs a task in virtual time. Throws if it never ends.
+template <class T>
+Result<T> finish(Stage &stage, Async<T> task)
+{
+    return runInVirtualTime(stage.universe.scheduler, std::move(task)).value();
 }
 
 } // namespace castello::test

@@ -95,6 +95,7 @@ void TestEarlierRelease::fluxGetsAlmostTheSame()
                 u"+kustomize.toolkit.fluxcd.io/prune: disabled"_s,
                 u"+interval: 1h"_s,
                 u"+createDefaultDiskLabeledNodes: true"_s,
+                u"+offlineReplicaRebuilding: true"_s,
                 u"+deletingConfirmationFlag: false"_s,
                 u"+storageReservedPercentageForDefaultDisk: 10"_s,
                 u"+storageMinimalAvailablePercentage: 10"_s}},

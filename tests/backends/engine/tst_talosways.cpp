@@ -18,11 +18,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TalosPatch patchOf(const QByteArray &yaml)
-{
-    return {{readYaml(yaml).value()}};
-}
-
 const QByteArray kNeedsARestart = "machine: {files: [{path: /var/a, op: create, content: CANARY}]}";
 
 } // namespace

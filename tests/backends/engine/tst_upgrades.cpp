@@ -461,7 +461,7 @@ private Q_SLOTS:
                 });
             }
         };
-        CASTELLO_SAYS(deployFailure(stage), u"kube-apiserver on controlplane-1 to stay ready");
+        CASTELLO_SAYS(deployFailure(stage), u"the control plane on controlplane-1 is not stable");
         QVERIFY(
             stage.universe.guests.machine(401)->disk().config->images[u"kube-apiserver"_s].endsWith(
                 u"33.6"));

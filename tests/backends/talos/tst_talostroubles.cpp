@@ -1,15 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/pki/pki.h"
+#include "backends/talos/containers.h"
 #include "backends/talos/talosclient.h"
 #include "machine.qpb.h"
 #include "state.qpb.h"
 #include "tests/support/await.h"
+#include "tests/support/files.h"
 #include "tests/support/loopback.h"
 #include "tests/support/scriptedgrpc.h"
+#include "tests/support/shared.h"
 #include "tests/support/timeouts.h"
 
 #include <QProtobufSerializer>
+#include <QRegularExpression>
 #include <QTest>
 
 namespace tst_talostroubles {
@@ -74,6 +78,37 @@ wire::ServiceInfo service(const QString &id, const QStringList &lines)
     return info;
 }
 
+/// The answer to Containers that `talosctl containers -k` printed in this text.
+GrpcReply containersIn(const QString &text)
+{
+    static const QRegularExpression line(
+        uR"((kube-system/\S+) +\S+ +\d+ +((?:CONTAINER|SANDBOX)_\w+))"_s);
+    wire::Container message;
+    for (const QRegularExpressionMatch &match : line.globalMatch(text)) {
+        wire::ContainerInfo info;
+        info.setId_proto(match.captured(1));
+        info.setStatus(match.captured(2));
+        message.setContainers(message.containers() + QList {info});
+    }
+    wire::ContainersResponse response;
+    response.setMessages({message});
+    return replyOf(response);
+}
+
+/// A machine with healthy services, no status of static pods, and the containers of a recording.
+ScriptedGrpcServer::Script recorded(const QString &path)
+{
+    return
+        [text = QString::fromUtf8(contentOf(path))](const QByteArray &method, const QByteArray &) {
+            wire::ServiceListResponse services;
+            services.setMessages({wire::ServiceList()});
+            if (method.endsWith("Containers")) {
+                return containersIn(text);
+            }
+            return method.endsWith("ServiceList") ? replyOf(services) : GrpcReply();
+        };
+}
+
 GrpcReply unwell(const QByteArray &method, const QByteArray &request)
 {
     if (method.endsWith("ServiceList")) {
@@ -86,6 +121,9 @@ GrpcReply unwell(const QByteArray &method, const QByteArray &request)
         wire::ServiceListResponse response;
         response.setMessages({list});
         return replyOf(response);
+    }
+    if (method.endsWith("Containers")) {
+        return containersIn({});
     }
     if (method.endsWith("Logs")) {
         talosapi::common::Data data;
@@ -128,6 +166,59 @@ private Q_SLOTS:
             (QStringList {u"etcd [Preparing]: Running pre state"_s,
                 u"kubelet [Waiting]: Error running kubelet"_s,
                 u"api [CrashLoopBackOff]: back-off | exec format error"_s}));
+    }
+
+    void namesAnApiServerThatNeverStarted()
+    {
+        CASTELLO_NEED_SHARED(path, "findings/real-talos/api-server-down.txt");
+        const QList<Trouble> troubles = await(ScriptedMachine(recorded(path)).troubles()).value();
+        QCOMPARE(troubles.size(), 3);
+        QCOMPARE(troubles.first().part, u"kube-apiserver"_s);
+        QCOMPARE(troubles.first().state, u"Error"_s);
+    }
+
+    void tellsTheRunningContainerFromTheExitedOne()
+    {
+        CASTELLO_NEED_SHARED(path, "findings/real-talos/static-pod-logs.txt");
+        const ScriptedMachine machine(recorded(path));
+        const auto talos = std::make_shared<const TalosClient>(machine.client());
+        const LogSource scheduler {LogSource::Kind::Container,
+            {},
+            u"kube-scheduler"_s,
+            u"kube-system"_s,
+            u"kube-scheduler-controlplane-1"_s};
+        QCOMPARE(await(machine.troubles()).value().size(), 0);
+        QCOMPARE(
+            await(pickContainer(talos, scheduler, ContainerRun::Newest, {})).value().containerId,
+            u"9d613b57411c"_s);
+        QCOMPARE(
+            await(pickContainer(talos, scheduler, ContainerRun::Previous, {})).value().containerId,
+            u"3a4d69e9f3c5"_s);
+    }
+
+    void anEtcdThatIsStartingMayAnswerLater()
+    {
+        CASTELLO_NEED_SHARED(path, "findings/real-talos/etcd-member-list-early.txt");
+        const QString words
+            = QString::fromUtf8(contentOf(path)).section(u"follow. ("_s, 1).section(u')', 0, 0);
+        QVERIFY(!words.isEmpty());
+        const ScriptedMachine machine(
+            [words](const auto &, const auto &) { return GrpcReply {{}, 2, words.toUtf8()}; });
+        QCOMPARE(codeOf(await(machine.client().etcdMembers({}))), ErrorCode::Conflict);
+    }
+
+    void asksTheLocalEtcdMember()
+    {
+        const ScriptedMachine machine([](const QByteArray &, const QByteArray &bytes) {
+            QProtobufSerializer serializer;
+            wire::EtcdMemberListRequest request;
+            wire::EtcdMemberListResponse response;
+            response.setMessages({wire::EtcdMembers()});
+            return request.deserialize(&serializer, bytes) && request.queryLocal()
+                ? replyOf(response)
+                : GrpcReply {{}, 14};
+        });
+        QVERIFY(await(machine.client().etcdMembers({})));
     }
 
     void followsTheKernelUntilItIsCancelled()

@@ -176,6 +176,16 @@ private Q_SLOTS:
         }
     }
 
+    void aPrivateImageFactoryIsKept()
+    {
+        Castle castle = CastleBuilder().castle();
+        QCOMPARE(imported(generatedConfigs(castle)).castle->sources.imageFactory, QString());
+        castle.sources.imageFactory = u"https://factory.lan:8443"_s;
+        const Imported read = imported(generatedConfigs(castle));
+        QCOMPARE(read.castle->sources.imageFactory, castle.sources.imageFactory);
+        CASTELLO_MENTIONS(read.all, "sources.imageFactory");
+    }
+
     void variablesUnfoldWithinALimit()
     {
         const Imported read = imported({{u"talenv.yaml"_s, "A: " + QByteArray(1'000'000, 'x')},

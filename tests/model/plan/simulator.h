@@ -96,6 +96,11 @@ public:
             break;
         case StepKind::RemoveLonghorn:
         case StepKind::KeepCertificates:
+        case StepKind::AwaitControlPlane:
+        case StepKind::AwaitReplicas:
+        case StepKind::MoveReplicas:
+        case StepKind::ResetLonghornNode:
+        case StepKind::DeleteLonghornNode:
         case StepKind::BackUpVolumes:
         case StepKind::ReserveVolumes:
         case StepKind::AwaitBackupTarget:

@@ -186,7 +186,7 @@ void TestGitOpsSteps::partsTakenOutAreNamed()
     world.gitOps = settled();
     const Plan plan = deploy(castle, world);
     QVERIFY(plan.isEmpty());
-    QVERIFY(hasNote(plan, u"out of the workloads repository: infra-longhorn."_s));
+    QVERIFY(hasNote(plan, u"does not apply them: infra-longhorn."_s));
     // One that is new in the castle is not there either.
     world.gitOps->isPushed = false;
     world.gitOps->changes = {
@@ -223,12 +223,12 @@ void TestGitOpsSteps::copiesOnSystemDisksCountAsWell()
     Castle castle = castleWithStorage();
     castle.groups.last().count = 6;
     castle.groups.last().dataDisks.clear();
-    const ObservedWorld world = healthyWorld(castle);
+    ObservedWorld world = healthyWorld(castle);
+    world.replicas.isUnknown = true;
     castle.groups.last().count = 3;
-    QVERIFY(
-        hasNote(deploy(castle, world), u"3 machines that may hold data are removed in one run"_s));
-    castle.groups.last().count = 4;
-    QVERIFY(!hasNote(deploy(castle, world), u"may hold data"_s));
+    const Plan plan = deploy(castle, world);
+    QCOMPARE(std::ranges::count(plan.steps, StepKind::MoveReplicas, &Step::kind), 3);
+    QVERIFY(hasNote(plan, u"Longhorn could not be asked"_s));
 }
 
 void TestGitOpsSteps::secretsFollowTheOperators()

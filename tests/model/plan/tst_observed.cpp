@@ -60,6 +60,7 @@ void TestObserved::claimIsTheLastLineAndTextBeforeItStays_data()
     QTest::newRow("an older claim") << olderLine << line;
     QTest::newRow("an older claim with Proxmox VE's newline") << olderLine + u'\n' << line;
     QTest::newRow("text and an older claim") << u"Mine\n"_s + olderLine << u"Mine\n"_s + line;
+    QTest::newRow("text below an older claim") << olderLine + u"\nMine"_s << u"Mine\n"_s + line;
 }
 
 void TestObserved::claimIsTheLastLineAndTextBeforeItStays()
@@ -83,7 +84,7 @@ void TestObserved::refusesWhatIsNoClaim_data()
     const QString castle = claim().castle.toString(QUuid::WithoutBraces);
     QTest::newRow("nothing") << u""_s;
     QTest::newRow("prose") << u"a VM"_s;
-    QTest::newRow("not the last line") << good + u"\nand then some"_s;
+    QTest::newRow("text on the same line") << good + u" and then some"_s;
     QTest::newRow("torn") << good.chopped(1);
     QTest::newRow("another key beside ours")
         << changed(u"{\"castello\""_s, u"{\"a\":1,\"castello\""_s);

@@ -34,6 +34,18 @@ void addBrokenWorkloads(const auto &row)
         u"git-folder"_s,
         u"gitops.workloads.path = clusters/../../home"_s,
         u"gitops.workloads.path"_s);
+    row("Git's own folder",
+        u"git-folder"_s,
+        u"gitops.workloads.path = .git/hooks"_s,
+        u"gitops.workloads.path"_s);
+    row("a branch that climbs out of refs/heads",
+        u"git-branch"_s,
+        u"gitops.workloads.branch = ../../HEAD"_s,
+        u"gitops.workloads.branch"_s);
+    row("the backup key as a Git token",
+        u"credentials-reserved"_s,
+        u"gitops.workloads.credentials = backups"_s,
+        u"gitops.workloads.credentials"_s);
     row("a folder of the whole computer",
         u"git-folder"_s,
         u"gitops.workloads.path = /clusters/home"_s,

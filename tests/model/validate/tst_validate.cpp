@@ -183,6 +183,7 @@ void TestValidate::everyRuleIsListedAndTested()
 {
     static const QSet<QString> ofTheText {u"api-version"_s,
         u"bad-value"_s,
+        u"bundle-file"_s,
         u"missing-key"_s,
         u"out-of-range"_s,
         u"patch-file"_s,

@@ -54,7 +54,12 @@ Async<ProviderSurvey> askProvider(
     if (!client) {
         co_return std::unexpected(client.error());
     }
-    CASTELLO_CO_TRY(survey, surveyProvider(std::make_shared<const ProxmoxClient>(*client), stop));
+    const auto proxmox = std::make_shared<const ProxmoxClient>(*client);
+    CASTELLO_CO_TRY(survey, surveyProvider(proxmox, stop));
+    if (!provider.templateVm.isEmpty()) {
+        CASTELLO_CO_TRY(templates, seeTemplates(proxmox, provider.templateVm, stop));
+        survey.view.templates = templates;
+    }
     if (login.isFirstUse) {
         CASTELLO_CO_CHECK(allowServer(keys, provider.credentials, url));
     }

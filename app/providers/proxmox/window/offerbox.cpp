@@ -61,12 +61,14 @@ QStringList namesOf(const QList<ProxmoxStorage> &storages, const QString &conten
     return names;
 }
 
-/// Those for boot images: to be imported where the server does that, else ISOs.
+/// Those for boot images: first those that the server imports from, then those for ISOs.
 QStringList imageStorages(const ProviderView &view, const QList<ProxmoxStorage> &storages)
 {
     const QStringList importing
         = view.capabilities().canImportImages() ? namesOf(storages, u"import"_s) : QStringList();
-    return importing.isEmpty() ? namesOf(storages, u"iso"_s) : importing;
+    QStringList all = importing + namesOf(storages, u"iso"_s); // the castle may use any of them
+    all.removeDuplicates();
+    return all;
 }
 
 /// A DER's base64 in one line, as it stands in a castle.

@@ -55,8 +55,10 @@ void getVolumes(ApiCall &call)
     }
     QJsonArray volumes;
     for (const auto &[name, volume] : storage->volumes.asKeyValueRange()) {
+        // Source of the exception for imports: seen on Proxmox VE 9.2.11.
         if ((!call.has(u"content"_s) || volume.content == call.value(u"content"_s))
-            && (!call.has(u"vmid"_s) || volume.vmid == call.vmid())) {
+            && (!call.has(u"vmid"_s) || volume.vmid == call.vmid()
+                || volume.content == u"import")) {
             volumes << describe(*storage, name, volume);
         }
     }

@@ -205,6 +205,9 @@ QJsonObject configObject(const Vm &vm, const Vm::Config &config)
     if (!vm.lock.isEmpty()) {
         object[u"lock"_s] = vm.lock;
     }
+    if (!vm.parentSnapshot.isEmpty()) { // qemu-server keeps it as a key of the config
+        object[u"parent"_s] = vm.parentSnapshot;
+    }
     return object;
 }
 

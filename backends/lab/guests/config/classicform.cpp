@@ -28,6 +28,7 @@ constexpr std::array kMoves {
     Move {u"KubeClusterConfig", u"endpoint", u"cluster.controlPlane.endpoint"},
     Move {u"KubeletConfig", u"image", u"machine.kubelet.image"},
     Move {u"KubeAPIServerConfig", u"image", u"cluster.apiServer.image"},
+    Move {u"KubeAPIServerConfig", u"extraArgs", u"cluster.apiServer.extraArgs"},
     Move {u"KubeControllerManagerConfig", u"image", u"cluster.controllerManager.image"},
     Move {u"KubeSchedulerConfig", u"image", u"cluster.scheduler.image"},
     Move {u"KubeProxyConfig", u"image", u"cluster.proxy.image"},

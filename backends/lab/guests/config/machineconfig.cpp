@@ -4,8 +4,10 @@
 
 #include "backends/lab/guests/config/classicform.h"
 #include "backends/lab/guests/config/documentkinds.h"
+#include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 
+#include <QCryptographicHash>
 #include <QMap>
 #include <QRegularExpression>
 #include <QUrl>
@@ -15,6 +17,19 @@ namespace castello::lab {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Source of the flags: the changelogs of Kubernetes 1.24 and 1.26.
+StaticPodSettings readStaticPod(const YamlValue &section)
+{
+    const QByteArray hash = QCryptographicHash::hash(emitYaml(section), QCryptographicHash::Sha256);
+    StaticPodSettings pod {QString::fromLatin1(hash.toHex().left(8)), {}};
+    for (const QStringView flag : {u"insecure-port", u"log-dir", u"logtostderr"}) {
+        if (section.find(u"extraArgs", flag) != nullptr) {
+            pod.removedFlag = flag.toString();
+        }
+    }
+    return pod;
+}
 
 template <class... Keys>
 QString textAt(const YamlValue &value, Keys... keys)
@@ -130,6 +145,10 @@ void Reader::readV1Alpha1(const YamlValue &document)
         if (const QString image = textAt(document, u"cluster", section, u"image");
             !image.isEmpty()) {
             m_config.images.insert(part, image);
+        }
+        const YamlValue *settings = document.find(u"cluster", section);
+        if (m_config.isControlPlane && section != u"proxy") {
+            m_config.staticPods.insert(part, readStaticPod(settings ? *settings : YamlValue()));
         }
     }
     m_config.hasInstallDisk = !textAt(document, u"machine", u"install", u"disk").isEmpty()

@@ -50,6 +50,14 @@ struct UserVolume
     friend bool operator==(const UserVolume &, const UserVolume &) = default;
 };
 
+/// The part of a machine config from which Talos renders one static pod.
+struct StaticPodSettings
+{
+    QString version; ///< changes with the settings, like the annotation talos.dev/config-version
+    QString removedFlag; ///< an extra argument that the program no longer accepts, if any
+    friend bool operator==(const StaticPodSettings &, const StaticPodSettings &) = default;
+};
+
 /// What a simulated machine takes from the configuration it is given.
 struct MachineConfig
 {
@@ -64,6 +72,7 @@ struct MachineConfig
     QString endpoint; ///< URL
     QString kubernetesVersion; ///< from the kubelet's image; `v1.36.2`
     QMap<QString, QString> images; ///< of a control plane: by `kube-apiserver` …, `kube-proxy`
+    QMap<QString, StaticPodSettings> staticPods; ///< of a control plane, by name
     PodNetwork podNetwork = PodNetwork::Flannel;
     bool hasInstallDisk = false; ///< says onto which disk Talos is to be installed
     QList<LinkAddress> addresses;

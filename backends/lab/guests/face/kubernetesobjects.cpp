@@ -205,7 +205,8 @@ QJsonObject toJson(const Pod &pod, const KubernetesCluster &cluster)
     meta[u"labels"] = QJsonObject {{u"k8s-app"_s, pod.app}};
     meta[u"ownerReferences"] = QJsonArray {ownerOf(pod, cluster)};
     if (pod.owner == Pod::Owner::Machine) {
-        meta[u"annotations"] = QJsonObject {{u"kubernetes.io/config.mirror"_s, pod.uid}};
+        meta[u"annotations"] = QJsonObject {{u"kubernetes.io/config.mirror"_s, pod.uid},
+            {u"talos.dev/config-version"_s, pod.configVersion}};
     }
     QJsonObject container {{u"name"_s, pod.container}, {u"image"_s, pod.image}};
     if (pod.port != 0) {

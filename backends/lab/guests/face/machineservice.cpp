@@ -142,12 +142,14 @@ grpc::Status MachineService::EtcdLeaveCluster(Context context,
     return reply(answer, [&] { response->add_messages(); });
 }
 
-grpc::Status MachineService::EtcdMemberList(
-    Context context, const wire::EtcdMemberListRequest *, wire::EtcdMemberListResponse *response)
+grpc::Status MachineService::EtcdMemberList(Context context,
+    const wire::EtcdMemberListRequest *request,
+    wire::EtcdMemberListResponse *response)
 {
-    const auto answer = m_access.call(*context,
-        MachineMethod::EtcdMemberList,
-        [](GuestPark &, TalosMachine &machine) { return etcdMembers(machine); });
+    const auto answer = m_access.call(
+        *context, MachineMethod::EtcdMemberList, [request](GuestPark &, TalosMachine &machine) {
+            return etcdMembers(machine, request->query_local());
+        });
     return reply(answer, [&](const QList<EtcdMember> &members) {
         auto *message = response->add_messages();
         for (const EtcdMember &member : members) {
@@ -204,9 +206,11 @@ grpc::Status MachineService::EtcdStatus(
 {
     const auto answer = m_access.call(*context,
         MachineMethod::EtcdStatus,
-        [](GuestPark &, const TalosMachine &machine) { return etcdIndex(machine); });
-    return reply(answer, [&](quint64 index) {
-        response->add_messages()->mutable_member_status()->set_raft_applied_index(index);
+        [](GuestPark &, const TalosMachine &machine) { return etcdStatus(machine); });
+    return reply(answer, [&](const MemberStatus &status) {
+        auto *member = response->add_messages()->mutable_member_status();
+        member->set_raft_applied_index(status.index);
+        member->set_leader(status.leader);
     });
 }
 

@@ -23,6 +23,9 @@ public:
     grpc::Status Bootstrap(Context context,
         const castello_lab_machine::BootstrapRequest *request,
         castello_lab_machine::BootstrapResponse *response) override;
+    grpc::Status Containers(Context context,
+        const castello_lab_machine::ContainersRequest *request,
+        castello_lab_machine::ContainersResponse *response) override;
     grpc::Status Copy(Context context,
         const castello_lab_machine::CopyRequest *request,
         grpc::ServerWriter<castello_lab_common::Data> *writer) override;

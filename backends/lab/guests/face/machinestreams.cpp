@@ -73,6 +73,23 @@ QByteArray encodedEvent(const ServiceEvent &told, qint64 number)
 
 } // namespace
 
+grpc::Status MachineService::Containers(
+    Context context, const wire::ContainersRequest *, wire::ContainersResponse *response)
+{
+    const auto answer = m_access.call(
+        *context, MachineMethod::Containers, [](GuestPark &, const TalosMachine &machine) {
+            return CallResult<QList<GuestContainer>>(staticPodContainers(machine));
+        });
+    return reply(answer, [response](const QList<GuestContainer> &containers) {
+        auto *message = response->add_messages();
+        for (const GuestContainer &container : containers) {
+            auto *info = message->add_containers();
+            info->set_id(container.id.toStdString());
+            info->set_status(container.status.toStdString());
+        }
+    });
+}
+
 grpc::Status MachineService::Logs(Context context,
     const wire::LogsRequest *request,
     grpc::ServerWriter<castello_lab_common::Data> *writer)

@@ -4,7 +4,7 @@
 
 #include "backends/lab/guests/face/kubernetesapi.h"
 #include "backends/lab/guests/face/kubernetesobjects.h"
-#include "backends/lab/guests/storage/longhornbackups.h"
+#include "backends/lab/guests/storage/longhornwebhook.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
@@ -81,6 +81,13 @@ HttpResponse unreadable()
     return kubernetesStatus(400, u"BadRequest"_s, u"the object provided is unrecognized"_s);
 }
 
+HttpResponse denied(const QString &refusal)
+{
+    return kubernetesStatus(422,
+        u"Invalid"_s,
+        u"admission webhook \"validator.longhorn.io\" denied the request: "_s + refusal);
+}
+
 HttpResponse apply(const HttpRequest &request,
     ObjectStore &objects,
     const ObjectKey &key,
@@ -96,11 +103,9 @@ HttpResponse apply(const HttpRequest &request,
         return *refusal;
     }
     const bool isNew = objects.find(key) == nullptr;
-    if (const QString refusal = isNew ? longhornRefusal(objects, fields) : QString();
+    if (const QString refusal = isNew ? refusalToCreate(objects, fields) : QString();
         !refusal.isEmpty()) {
-        return kubernetesStatus(400,
-            u"BadRequest"_s,
-            u"admission webhook \"validator.longhorn.io\" denied the request: "_s + refusal);
+        return denied(refusal);
     }
     const bool isForced = query.queryItemValue(u"force"_s) == u"true";
     ObjectStore copy; // of which nothing is kept
@@ -164,9 +169,15 @@ HttpResponse answerForObjects(const HttpRequest &request,
     }
     if (request.method == "PATCH" && type == "application/merge-patch+json") {
         const QJsonObject patch = bodyOf(request, key);
+        if (const QString refusal = refusalToPatch(*object, patch); !refusal.isEmpty()) {
+            return denied(refusal);
+        }
         return patch.isEmpty() ? unreadable() : kubernetesJson(200, objects.patch(key, patch));
     }
     if (request.method == "DELETE") {
+        if (const QString refusal = refusalToDelete(objects, *object); !refusal.isEmpty()) {
+            return denied(refusal);
+        }
         objects.remove(key);
         return kubernetesJson(200, statusJson(200, {}, {}));
     }

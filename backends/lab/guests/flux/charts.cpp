@@ -44,6 +44,7 @@ const QMap<QString, Chart> &charts()
                     {longhorn, u"Engine"_s, u"engines"_s},
                     {longhorn, u"InstanceManager"_s, u"instancemanagers"_s},
                     {longhorn, u"RecurringJob"_s, u"recurringjobs"_s},
+                    {longhorn, u"Replica"_s, u"replicas"_s},
                     {longhorn, u"Snapshot"_s, u"snapshots"_s},
                     {longhorn, u"Setting"_s, u"settings"_s},
                     {longhorn, u"Volume"_s, u"volumes"_s}}}},

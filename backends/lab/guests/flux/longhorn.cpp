@@ -26,8 +26,10 @@ struct Setting
 /// Those that the lab acts upon.
 const QList<Setting> &settings()
 {
-    static const QList<Setting> all {
-        {kFlag, u"deletingConfirmationFlag"_s}, {kNeedsLabel, u"createDefaultDiskLabeledNodes"_s}};
+    static const QList<Setting> all {{kFlag, u"deletingConfirmationFlag"_s},
+        {kNeedsLabel, u"createDefaultDiskLabeledNodes"_s},
+        {u"offline-replica-rebuilding"_s, u"offlineReplicaRebuilding"_s},
+        {u"default-replica-count"_s, u"defaultReplicaCount"_s}};
     return all;
 }
 
@@ -60,12 +62,12 @@ void setLonghornUp(ObjectStore &objects, const QJsonObject &values, Scheduler::T
 
     const QJsonObject wanted = values["defaultSettings"_L1].toObject();
     for (const Setting &setting : settings()) {
-        const bool isOn = wanted[setting.value].toBool();
+        const QJsonValue value = wanted[setting.value];
         const QJsonObject object {{u"apiVersion"_s, kLonghorn},
             {u"kind"_s, u"Setting"_s},
             {u"metadata"_s,
                 QJsonObject {{u"name"_s, setting.name}, {u"namespace"_s, kLonghornSystem}}},
-            {u"value"_s, isOn ? u"true"_s : u"false"_s}};
+            {u"value"_s, value.isUndefined() ? u"false"_s : value.toVariant().toString()}};
         (void)objects.apply(object, u"longhorn-manager"_s, true, now);
     }
 }
@@ -90,10 +92,13 @@ void placeLonghornDisks(
             {u"kind"_s, u"Node"_s},
             {u"metadata"_s,
                 QJsonObject {{u"name"_s, machine.name}, {u"namespace"_s, kLonghornSystem}}}};
+        QJsonObject spec {{u"name"_s, machine.name}, {u"allowScheduling"_s, true}};
         if (getsDisk) {
-            object[u"spec"_s] = QJsonObject {{u"disks"_s,
-                QJsonObject {{u"default-disk"_s, QJsonObject {{u"allowScheduling"_s, true}}}}}};
+            const QJsonObject disk {
+                {u"allowScheduling"_s, true}, {u"path"_s, u"/var/mnt/longhorn"_s}};
+            spec[u"disks"_s] = QJsonObject {{u"default-disk"_s, disk}};
         }
+        object[u"spec"_s] = spec;
         (void)objects.apply(object, u"longhorn-manager"_s, true, now);
     }
 }

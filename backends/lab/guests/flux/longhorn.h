@@ -20,6 +20,7 @@ struct LabelledMachine
 {
     QString name;
     QMap<QString, QString> labels; ///< of its Kubernetes node
+    QString diskUuid {}; ///< which Longhorn finds in longhorn-disk.cfg
     friend bool operator==(const LabelledMachine &, const LabelledMachine &) = default;
 };
 

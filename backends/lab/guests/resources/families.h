@@ -20,6 +20,7 @@ namespace castello::lab {
 [[nodiscard]] QList<TalosResource> machineConfigs(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> timeStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> serviceStates(const ResourceView &view);
+[[nodiscard]] QList<TalosResource> staticPods(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> staticPodStatuses(const ResourceView &view);
 [[nodiscard]] QList<TalosResource> extensionStatuses(const ResourceView &view);
 

@@ -148,10 +148,36 @@ QList<TalosResource> extensionStatuses(const ResourceView &view)
     return list;
 }
 
-/// Only those in trouble are played.
+/// The pods as Talos renders them, at once after a change of the config. Source: Talos v1.13.9
+/// controllers/k8s/control_plane_static_pod.go.
+QList<TalosResource> staticPods(const ResourceView &view)
+{
+    QList<TalosResource> list;
+    const auto &config = view.machine.disk().config;
+    if (!config) {
+        return list;
+    }
+    for (const auto &[name, pod] : config->staticPods.asKeyValueRange()) {
+        const auto annotations = YamlValue::mapping({{u"talos.dev/config-version"_s, pod.version}});
+        const auto metadata = YamlValue::mapping({{u"name"_s, name},
+            {u"namespace"_s, u"kube-system"_s},
+            {u"annotations"_s, annotations}});
+        list.append({u"k8s"_s,
+            u"StaticPods.kubernetes.talos.dev"_s,
+            name,
+            YamlValue::mapping({{u"kind"_s, u"Pod"_s}, {u"metadata"_s, metadata}})});
+    }
+    return list;
+}
+
+/// Only those in trouble are played. The kubelet has Talos's request authorised by an API server,
+/// so there is no status before one has answered. Source: recorded from Talos v1.13.9.
 QList<TalosResource> staticPodStatuses(const ResourceView &view)
 {
     QList<TalosResource> list;
+    if (!view.machine.session().hasReachedApi) {
+        return list;
+    }
     for (const GuestTrouble &trouble : view.machine.staticPodTroubles()) {
         const auto why
             = YamlValue::mapping({{u"reason"_s, trouble.state}, {u"message"_s, trouble.words}});

@@ -29,6 +29,7 @@ const QMap<QString, Provider> &providers()
         {u"MachineConfigs.config.talos.dev"_s, machineConfigs},
         {u"TimeStatuses.v1alpha1.talos.dev"_s, timeStatuses},
         {u"Services.v1alpha1.talos.dev"_s, serviceStates},
+        {u"StaticPods.kubernetes.talos.dev"_s, staticPods},
         {u"StaticPodStatuses.kubernetes.talos.dev"_s, staticPodStatuses},
         {u"ExtensionStatuses.runtime.talos.dev"_s, extensionStatuses},
         {u"LinkStatuses.net.talos.dev"_s, linkStatuses},

@@ -18,22 +18,12 @@ namespace {
 constexpr auto kPollInterval = 300s;
 constexpr auto kStage = 4s;
 
-QList<QJsonObject> longhornObjects(const ObjectStore &objects, const QString &kind)
-{
-    return objects.list(longhornKey({}, {}).apiVersion, kind);
-}
-
 void putLonghornObject(const StorageWorld &world, const ObjectKey &key, const QJsonObject &spec)
 {
     if (world.objects.find(key) == nullptr) {
         (void)world.objects.apply(
             objectOf(key, {{u"spec"_s, spec}}), u"longhorn-manager"_s, true, world.now);
     }
-}
-
-ObjectKey backupVolumeKey(const QString &volume)
-{
-    return longhornKey(u"BackupVolume"_s, volume + u"-0a1b2c3d"_s);
 }
 
 /// Empty when it answers.
@@ -62,6 +52,7 @@ QJsonObject statusOfStored(const StoredBackup &backup, const QString &url, Sched
         {u"progress"_s, 100},
         {u"url"_s,
             u"%1?backup=%2&volume=%3"_s.arg(url.section(u'?', 0, 0), backup.name, backup.volume)},
+        {u"backupTargetName"_s, u"default"_s}, // the webhook of a restored volume needs it
         {u"volumeName"_s, backup.volume},
         {u"volumeSize"_s, QString::number(backup.bytes)},
         {u"snapshotCreatedAt"_s, timeText(backup.time)},
@@ -95,6 +86,7 @@ void tellStored(const StorageWorld &world, const QString &url, int stage)
         objects.setStatus(backupVolumeKey(last.volume),
             {{u"lastBackupName"_s, last.name},
                 {u"lastBackupAt"_s, timeText(last.time)},
+                {u"labels"_s, last.labels},
                 {u"lastSyncedAt"_s, timeText(world.now)}});
         if (const QJsonObject *volume = objects.find(longhornKey(u"Volume"_s, last.volume))) {
             QJsonObject status = volume->value(u"status").toObject();
@@ -129,10 +121,10 @@ void beginJobs(const StorageWorld &world, const LonghornVolumes &volumes)
         }
         for (const auto &[volume, data] : volumes.all().asKeyValueRange()) {
             const QString name = u"backup-%1-%2"_s.arg(volume.right(8)).arg(minute);
-            const QJsonObject labels {{u"RecurringJob"_s, keyOf(job).name},
-                {u"KubernetesStatus"_s,
-                    QString::fromUtf8(
-                        QJsonDocument(data.kubernetesStatus).toJson(QJsonDocument::Compact))}};
+            QJsonObject labels = job[u"spec"][u"labels"].toObject();
+            labels[u"RecurringJob"] = keyOf(job).name;
+            labels[u"KubernetesStatus"] = QString::fromUtf8(
+                QJsonDocument(data.kubernetesStatus).toJson(QJsonDocument::Compact));
             const QJsonObject object = *world.objects.find(longhornKey(u"Volume"_s, volume));
             const QStringList groups = object[u"metadata"][u"labels"].toObject().keys().filter(
                 u"recurring-job-group."_s);
@@ -257,6 +249,7 @@ void LonghornBackups::upload(const StorageWorld &world,
                                 : progress < 100 ? u"InProgress"_s
                                                  : u"Completed"_s},
         {u"progress"_s, progress},
+        {u"volumeName"_s, made.volume},
         {u"error"_s, error}};
     world.objects.setStatus(key, status);
     if (!error.isEmpty() || progress == 100) {
@@ -298,39 +291,6 @@ void LonghornBackups::tick(const StorageWorld &world, const LonghornVolumes &vol
         upload(world, backup, target[u"spec"][u"backupTargetURL"].toString(), trouble);
     }
     m_last = world.now;
-}
-
-QString longhornRefusal(const ObjectStore &objects, const QJsonObject &object)
-{
-    const ObjectKey key = keyOf(object);
-    if (key.apiVersion != longhornKey({}, {}).apiVersion) {
-        return {};
-    }
-    const auto lacks = [&objects](const ObjectKey &needed) {
-        return objects.find(needed)
-            ? QString()
-            : u"cannot get %1 %2: not found"_s.arg(needed.kind.toLower(), needed.name);
-    };
-    const QJsonValue spec = object[u"spec"];
-    if (key.kind == u"Snapshot") {
-        return lacks(longhornKey(u"Volume"_s, spec[u"volume"].toString()));
-    }
-    if (key.kind == u"Backup") {
-        const QJsonObject *target = objects.find(longhornKey(u"BackupTarget"_s, u"default"_s));
-        return target && (*target)[u"status"][u"available"].toBool()
-            ? lacks(longhornKey(u"Snapshot"_s, spec[u"snapshotName"].toString()))
-            : u"backup target default is not available"_s;
-    }
-    if (key.kind != u"Volume") {
-        return {};
-    }
-    const QUrlQuery source(spec[u"fromBackup"].toString().section(u'?', 1));
-    if (spec[u"frontend"].toString().isEmpty()) {
-        return u"invalid volume frontend specified"_s;
-    }
-    return source.isEmpty() ? QString()
-                            : lacks(longhornKey(u"Backup"_s, source.queryItemValue(u"backup"_s)))
-            + lacks(backupVolumeKey(source.queryItemValue(u"volume"_s)));
 }
 
 } // namespace castello::lab

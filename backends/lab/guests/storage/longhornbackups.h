@@ -39,8 +39,4 @@ private:
     int m_stagesLeft = 0; ///< of telling what was read
 };
 
-/// Why Longhorn's webhooks refuse to make that object; empty = they do not. Source: there,
-/// webhook/resources.
-[[nodiscard]] QString longhornRefusal(const ObjectStore &objects, const QJsonObject &object);
-
 } // namespace castello::lab

@@ -2,19 +2,23 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/lab/guests/storage/longhornvolumes.h"
+#include "backends/lab/guests/storage/longhornnodes.h"
 
 namespace castello::lab {
 
-/// Gives each volume up to three replicas, one a machine, and tells how volumes and disks are. Not
-/// played: rebuilding on another machine. Does nothing without Longhorn. Source:
-/// longhorn-manager 1.12, controller/volume_controller.go and node_controller.go.
-void keepLonghornReplicas(ObjectStore &objects,
-    const KubernetesCluster &kubernetes,
-    const LonghornVolumes &volumes,
-    const Mishaps &mishaps,
-    Scheduler::Time now);
+/// Longhorn's Replica objects, one per machine and volume. Replicas fail, are rebuilt and are
+/// evicted only while their volume is attached, by a pod, an eviction or offline rebuilding. A
+/// volume without any replica gets empty ones. Not played: the disruption budgets of instance
+/// managers, and a lack of space. Source: longhorn-manager 1.12.1, volume_controller.go,
+/// volume_eviction_controller.go and volume_rebuilding_controller.go.
+class LonghornReplicas
+{
+public:
+    void tick(const StorageWorld &world, const LonghornVolumes &volumes, const UsableDisks &disks);
+    [[nodiscard]] Timers timers() const { return m_timers; }
 
-inline constexpr qint64 kLonghornDiskBytes = qint64(100) << 30;
+private:
+    Timers m_timers;
+};
 
 } // namespace castello::lab

@@ -139,6 +139,16 @@ ObjectKey longhornKey(const QString &kind, const QString &name)
     return {u"longhorn.io/v1beta2"_s, kind, u"longhorn-system"_s, name};
 }
 
+QList<QJsonObject> longhornObjects(const ObjectStore &objects, const QString &kind)
+{
+    return objects.list(longhornKey({}, {}).apiVersion, kind);
+}
+
+ObjectKey backupVolumeKey(const QString &volume)
+{
+    return longhornKey(u"BackupVolume"_s, volume + u"-0a1b2c3d"_s);
+}
+
 bool isReadyThere(const KubernetesCluster &kubernetes, const QString &machine)
 {
     const KubernetesNode *object = kubernetes.findNode(machine);

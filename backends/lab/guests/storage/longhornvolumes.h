@@ -12,6 +12,8 @@ namespace castello::lab {
 inline constexpr qint64 kVolumeBytes = qint64(2) << 30;
 
 [[nodiscard]] ObjectKey longhornKey(const QString &kind, const QString &name);
+[[nodiscard]] QList<QJsonObject> longhornObjects(const ObjectStore &objects, const QString &kind);
+[[nodiscard]] ObjectKey backupVolumeKey(const QString &volume);
 [[nodiscard]] bool isReadyThere(const KubernetesCluster &kubernetes, const QString &machine);
 
 struct StoredBackup

@@ -52,6 +52,8 @@ VmSummary toVm(const QString &provider, const QJsonValue &line)
     vm.lock = line[u"lock"].toString();
     // In `fence` it still waits for that. Source: pve-ha-manager 5.2 PVE::HA::Manager manage.
     vm.isFenced = line[u"hastate"] == u"recovery"_s;
+    vm.isHeldUp = line[u"hastate"] == u"error"_s
+        || (!vm.isPowerKnown && status != u"unknown"_s && !status.isEmpty());
     vm.isTemplate = isTrue(line[u"template"]);
     return vm;
 }
@@ -146,7 +148,9 @@ QString configurationIn(const VmSummary &line)
         QString::number(line.cores),
         QString::number(line.memory.count),
         QString::number(line.disk.count),
-        line.isTemplate ? u"template"_s : QString()}
+        line.isTemplate     ? u"template"_s
+            : line.isHeldUp ? u"held up"_s
+                            : QString()}
         .join(u'\n');
 }
 

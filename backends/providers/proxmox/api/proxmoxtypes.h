@@ -97,6 +97,7 @@ struct VmSummary
     QString lock {}; ///< as ObservedVm::lock
     Mebibytes disk {}; ///< the one it boots from
     bool isFenced = false; ///< as ObservedVm::isFenced
+    bool isHeldUp = false; ///< paused, or in the error state of HA
     friend bool operator==(const VmSummary &, const VmSummary &) = default;
 };
 
@@ -157,6 +158,7 @@ struct VmSpec : Hardware
     QList<VmCard> cards; ///< net0 first
     QList<IpAddress> nameservers;
     bool enablesAgent = false; ///< of a clone; else it stays as the template has it
+    bool keepsDisksInFiles = false; ///< diskStorage is a directory, also one on NFS or SMB
 };
 
 /// A VM as it is to be cloned from a template. It bears the template's tags and an SMBIOS UUID of

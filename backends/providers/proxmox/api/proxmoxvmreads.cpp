@@ -57,6 +57,10 @@ Async<std::optional<ObservedVm>> readOneVm(
     readVmConfig(config->toObject(), &vm);
     vm.isRunning = (*current)[u"status"].toString() == u"running"_s;
     vm.proxmox.isUnderHa = isTrue((*current)[u"ha"][u"managed"]);
+    vm.hasFailedUnderHa = (*current)[u"ha"][u"state"] == u"error"_s;
+    static const QStringList pauses {
+        u"paused"_s, u"suspended"_s, u"io-error"_s, u"internal-error"_s};
+    vm.isPaused = pauses.contains((*current)[u"qmpstatus"].toString());
     co_return std::optional(std::move(vm));
 }
 

@@ -24,7 +24,8 @@ QString taskText(const QString &type, const QString &subject)
         {u"resize"_s, Text::tr("grows a disk of VM %1")},
         {u"vzdump"_s, Text::tr("backs VM %1 up")},
         {u"download"_s, Text::tr("downloads %1")}};
-    return texts.value(type, type + " %1"_L1).arg(subject).trimmed();
+    return type == u"imgcopy" ? Text::tr("stores an uploaded file")
+                              : texts.value(type, type + " %1"_L1).arg(subject).trimmed();
 }
 
 } // namespace castello

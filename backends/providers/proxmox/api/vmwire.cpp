@@ -34,10 +34,18 @@ QString importedDisk(const VmSpec &spec)
         .toString();
 }
 
+PropertyString newVolume(const VmSpec &spec, qint64 gibibytes)
+{
+    PropertyString volume = bare(spec.diskStorage + u':' + QString::number(gibibytes));
+    if (spec.keepsDisksInFiles) { // a raw file would prevent snapshots of the VM
+        volume.add(u"format"_s, u"qcow2"_s);
+    }
+    return volume;
+}
+
 QString emptyDisk(const VmSpec &spec, Mebibytes size)
 {
-    const qint64 gibibytes = (size.count + 1023) / 1024;
-    return bare(spec.diskStorage + u':' + QString::number(gibibytes))
+    return newVolume(spec, (size.count + 1023) / 1024)
         .add(u"discard"_s, u"on"_s)
         .add(u"ssd"_s, u"1"_s)
         .toString();
@@ -237,7 +245,7 @@ FormParameters createParameters(const VmSpec &spec)
         {u"machine"_s, u"q35"_s},
         {u"bios"_s, u"ovmf"_s},
         {u"efidisk0"_s,
-            bare(spec.diskStorage + u":1"_s)
+            newVolume(spec, 1)
                 .add(u"efitype"_s, u"4m"_s)
                 .add(u"pre-enrolled-keys"_s, u"0"_s)
                 .toString()},
@@ -289,6 +297,9 @@ FormParameters cloneConfigParameters(
     };
     if (spec.enablesAgent) {
         parameters.append({u"agent"_s, u"enabled=1"_s});
+    }
+    if (clone.isProtected && clone.claim && clone.claim->clone) { // inherited from the template
+        parameters.append({u"protection"_s, u"0"_s});
     }
     if (!clone.proxmox.hasCloudInitDrive) {
         parameters.append({placeForCloudInit(taken), spec.diskStorage + u":cloudinit"_s});
@@ -398,6 +409,8 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
     vm->name = text(config.value("name"_L1));
     vm->isTemplate = text(config.value("template"_L1)) == u"1"_s;
     vm->lock = text(config.value("lock"_L1));
+    vm->isProtected = text(config.value("protection"_L1)) == u"1"_s;
+    vm->proxmox.hasSnapshots = config.contains("parent"_L1);
     vm->tags = text(config.value("tags"_L1)).split(tagSeparator, Qt::SkipEmptyParts);
     vm->tags.sort();
     vm->describe(text(config.value("description"_L1)));
@@ -416,6 +429,11 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
         if (const auto mac = macOf(text(config.value(u"net%1"_s.arg(card))))) {
             vm->macs.resize(card + 1); // by slot
             vm->macs.last() = *mac;
+            const auto properties = PropertyString::parse(text(config.value(u"net%1"_s.arg(card))));
+            vm->proxmox.attachments.insert(mac->toString(),
+                {properties.value(u"bridge"_s).value_or(QString()),
+                    properties.value(u"tag"_s).transform(
+                        [](const QString &tag) { return tag.toInt(); })});
         }
     }
     const PropertyString cd = PropertyString::parse(text(config.value("ide0"_L1)));
@@ -431,6 +449,9 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
         } else if (isDrivePlace(key) && isDataDrive(disk)) {
             vm->disks.insert(
                 key, {parseDiskSize(*disk.value(u"size"_s)).value_or(0) / (1024 * 1024)});
+            if (!disk.value(u"ssd"_s) && !disk.value(u"discard"_s)) {
+                vm->proxmox.handMadeDisks.append(key);
+            }
         }
     }
 }

@@ -157,7 +157,7 @@ void judgeMemory(Judge &judge)
             needed.count += machine.memory.count;
         }
         const Mebibytes free {host.memory.count - host.usedMemory.count};
-        if (needed <= free) {
+        if (needed <= free || needed.count == 0) {
             continue;
         }
         const bool fitsEmpty = needed <= host.memory;

@@ -5,6 +5,8 @@
 #include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/providers/proxmox/preflight/questions.h"
 
+#include <algorithm>
+
 namespace castello {
 
 using namespace preflighting;
@@ -91,6 +93,33 @@ Async<QList<Diagnostic>> checkCluster(
         CASTELLO_CO_CHECK(put(cluster->client->tagPolicy(stop), &view->tags));
     }
     co_return judgeProvider(cluster->castle, cluster->key, machines, *view);
+}
+
+Async<QList<Diagnostic>> checkChanges(
+    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
+{
+    for (Machine &machine : machines) {
+        const auto vm = std::ranges::find(std::as_const(cluster->knownVms),
+            std::optional(machine.id.uuid),
+            &ObservedVm::systemUuid);
+        if (vm == cluster->knownVms.cend()) {
+            continue;
+        }
+        machine.host = vm->host;
+        const auto host = std::ranges::find(
+            std::as_const(cluster->inventory.hosts), vm->host.host, &ProxmoxHost::name);
+        const bool fitsHost
+            = host == cluster->inventory.hosts.cend() || machine.memory <= host->memory;
+        if (vm->isRunning && fitsHost) { // the host counts its present memory as used
+            machine.memory.count = std::max<qint64>(machine.memory.count - vm->memory.count, 0);
+        }
+    }
+    CASTELLO_CO_TRY(findings, checkCluster(cluster, machines, stop));
+    static const QStringList rules {QStringLiteral("preflight-cores"),
+        QStringLiteral("preflight-memory"),
+        QStringLiteral("preflight-bridge")};
+    findings.removeIf([](const Diagnostic &finding) { return !rules.contains(finding.rule); });
+    co_return findings;
 }
 
 } // namespace castello

@@ -11,4 +11,8 @@ namespace castello {
 [[nodiscard]] Async<QList<Diagnostic>> checkCluster(
     ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop);
 
+/// As Provider::preflightChanges: whether each VM can start again on the host where it is now.
+[[nodiscard]] Async<QList<Diagnostic>> checkChanges(
+    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop);
+
 } // namespace castello

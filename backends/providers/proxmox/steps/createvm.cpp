@@ -52,6 +52,11 @@ VmSpec specOf(const ProxmoxCluster &cluster, const Machine &machine, int vmid, c
     spec.pool = provider.pool;
     spec.smbiosUuid = machine.id.uuid;
     spec.diskStorage = provider.diskStorage;
+    spec.keepsDisksInFiles = std::ranges::any_of(
+        cluster.inventory.storages.value(machine.host.host), [&](const ProxmoxStorage &storage) {
+            return storage.name == provider.diskStorage
+                && (storage.type == u"dir" || storage.type == u"nfs" || storage.type == u"cifs");
+        });
     spec.image = image;
     spec.systemDisk = machine.systemDisk;
     spec.dataDisks = machine.dataDisks.values();

@@ -9,6 +9,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace castello::proxmox {
 
 namespace {
@@ -71,6 +73,19 @@ Async<Upid> requestSwitch(ProxmoxPointer cluster, StepOrder step, Switch how, st
         break;
     }
     return pullPlug(std::move(cluster), std::move(step), std::move(stop));
+}
+
+/// The HA manager starts a VM in a task of its own. Empty if none failed in the last day.
+Async<QString> lastFailedStart(ProxmoxPointer cluster, StepOrder step, std::stop_token stop)
+{
+    const QDateTime now = cluster->time ? cluster->time() : QDateTime::currentDateTimeUtc();
+    const QList<HostRef> hosts {*step.host};
+    auto tasks = (co_await cluster->client->endedTasks(hosts, now.addDays(-1), stop))
+                     .value_or(QList<EndedTask>());
+    tasks.removeIf(
+        [&step](const EndedTask &it) { return it.subject != step.vm || it.type != u"qmstart"; });
+    co_return tasks.isEmpty() ? QString()
+                              : std::ranges::max(tasks, {}, &EndedTask::startedAt).failure;
 }
 
 std::unexpected<Error> leftByHa(const StepOrder &step, const VmPower &power)
@@ -159,7 +174,10 @@ Async<void> switchVm(
             co_return {};
         }
         if (power.hasHaGivenUp() || (done && request == kRequests)) {
-            co_return leftByHa(step, power);
+            Error error = leftByHa(step, power).error();
+            CASTELLO_CO_TRY(reason, lastFailedStart(cluster, step, stop));
+            error.detail += reason.isEmpty() ? QString() : QStringLiteral(": ") + reason;
+            co_return std::unexpected(error);
         }
         if (request == kRequests) {
             co_return std::unexpected(done.error());

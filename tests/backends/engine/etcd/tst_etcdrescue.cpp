@@ -368,11 +368,16 @@ void TestEtcdRescue::leavesAloneWhatAnEarlierRunRestored()
     QCOMPARE(recover().error().code, ErrorCode::Timeout);
     if (isInTime) {
         m_stage->universe.scheduler.after(1min, [&isStarting] { isStarting = false; });
+    } else {
+        m_stage->universe.guests.troubles = {{{}, u"etcd"_s, u"Preparing"_s}};
+        m_stage->universe.scheduler.advance(5s);
     }
     const auto proposed = await(proposeRecovery(m_stage->open(), {}, {}));
     QVERIFY(proposed);
     QCOMPARE(proposed->isRestored, isInTime);
     isStarting = false;
+    m_stage->universe.guests.troubles.clear();
+    m_stage->universe.scheduler.advance(1min);
     const auto done = await(recoverEtcd(*proposed, [](const QString &) { }, {}));
     m_stage->fate = {};
     QVERIFY2(done, done ? "" : qPrintable(done.error().toString()));

@@ -111,7 +111,7 @@ private Q_SLOTS:
         stage.report = stage.lookOnce().report;
         QCOMPARE(stage.item(u"machine/worker-1"_s).reason, u"SchedulingDisabled"_s);
         QCOMPARE(perform(stage, {Kind::Uncordon, u"worker-1"_s}), QString());
-        stage.universe.scheduler.advance(std::chrono::seconds(2)); // its replica comes back
+        stage.universe.scheduler.advance(1min); // its replica is rebuilt
         QVERIFY(!stage.lookOnce().report.needsAttention());
     }
 

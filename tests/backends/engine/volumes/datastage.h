@@ -79,9 +79,12 @@ public:
                 return runs->disk().cluster; // it has moved to a cloud
             }
         }
-        lab::TalosMachine *machine = universe.guests.machine(400);
-
-        return machine ? machine->disk().cluster : nullptr;
+        for (const auto &[vmid, machine] : universe.guests.machines()) {
+            if (machine->disk().cluster != nullptr) {
+                return machine->disk().cluster;
+            }
+        }
+        return nullptr;
     }
 
     /// What a person is told of its failure; empty when it is complete.

@@ -381,7 +381,7 @@ private Q_SLOTS:
             {u"v1"_s, u"PersistentVolumeClaim"_s, u"shop"_s, u"data-2"_s});
         stage.pass(1min);
         QCOMPARE(stage.cluster().volumes.all().size(), 1);
-        QCOMPARE(planOf(stage).steps, {});
+        QVERIFY(planOf(stage).onlyListsVolumes());
         QCOMPARE(stage.destroy(), QString());
         QCOMPARE(fatesOf(planOf(stage)), u"shop/data-1 restored"_s);
     }

@@ -188,7 +188,9 @@ void TestProxmoxTraffic::sendsTheRecordedChain()
         for (const HttpRequest &request : std::as_const(m_requests)) {
             const Change change = toChange(QString::fromLatin1(request.method),
                 QString::fromLatin1(request.target),
-                QString::fromUtf8(request.body.value_or(QByteArray())));
+                // The recorded VM has raw disks, with which it cannot have snapshots.
+                QString::fromUtf8(request.body.value_or(QByteArray()))
+                    .remove(u"%2Cformat%3Dqcow2"_s));
             const QString kind = change.call + u' ' + change.parameters.keys().join(u' ');
             if (!request.isRead() && !kMoreCalls.contains(kind)) {
                 sent.append(change);
