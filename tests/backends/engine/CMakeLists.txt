@@ -45,6 +45,7 @@ castello_add_test(volumes/tst_replicas LINK castello_test_castlestage)
 castello_add_test(volumes/tst_backups LINK castello_test_castlestage)
 castello_add_test(tst_proxmoxchanges LINK castello_test_castlestage)
 castello_add_test(flux/tst_existingrepository LINK castello_test_castlestage)
+castello_add_test(tst_everykey LINK castello_test_castlestage)
 
 castello_add_test(etcd/tst_etcdbackups LINK castello_engine)
 castello_add_test(flux/tst_ingresshosts LINK castello_engine)
