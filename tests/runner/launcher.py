@@ -27,7 +27,7 @@ SKIP_LINES = (
 PASS_LINE = r"^PASS   : [\w:]+::(?!initTestCase|cleanupTestCase)\w+\(|(?:^|\.\.\. )ok$"
 FAIL_LINE = r"^FAIL!  : [\w:]+::(?!initTestCase|cleanupTestCase)(\w+)\(((?:[^()\n]|\([^()\n]*\))*)\)"
 # The variables that choose the cases of a randomised test. Other variables are never printed: they may hold secrets.
-CASE_VARIABLES = r"RC_PARAMS|CASTELLO_(ALL_FAULTS|ALL_MOMENTS|FAULT|FIRST_SEED|INTERLEAVINGS?|MOMENT|SEED|TEST_SPEED)"
+CASE_VARIABLES = r"RC_PARAMS|CASTELLO_(ALL_FAULTS|ALL_MOMENTS|FAULT|FIRST_SEED|HISTORIES|INTERLEAVINGS?|MOMENT|SEED|TEST_SPEED)"
 # This test function checks what the other functions of its shard have done, so it cannot run alone.
 COVERAGE_CHECK = "somethingHappened"
 

@@ -1,0 +1,360 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+//
+// Seeded histories of a cluster with data: edits, deploys, kills, lost VMs, failed backups,
+// destroys and redeploys. Whatever fails, Castello's own steps lose no data and no quorum unless
+// the confirmed plan said so, and a deploy that succeeds leaves an API server that answers.
+// CASTELLO_HISTORIES sets their number, and CASTELLO_SEED runs one.
+
+#include "tests/backends/engine/moment.h"
+#include "tests/backends/engine/volumes/datacopies.h"
+#include "tests/backends/engine/volumes/datastage.h"
+#include "tests/support/shard.h"
+
+#include <QJsonDocument>
+#include <QRandomGenerator>
+#include <QTest>
+
+namespace tst_histories {
+
+using namespace castello;
+using namespace castello::test;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int kEpisodes = 4;
+const QString kClaim = u"shop/data-1"_s;
+
+Castle randomCastle(QRandomGenerator &random)
+{
+    Castle castle = DataStage::dataCastle(random.bounded(1, 4));
+    castle.apps.clear();
+    castle.components.backups->hasSnapshotController = false;
+    castle.components.longhorn->replicas = random.bounded(1, castle.groups[1].count + 1);
+    castle.groups[0].count = random.bounded(3) == 0 ? 1 : 3;
+    if (random.bounded(3) == 0) { // the control planes hold data, too
+        castle.cluster.workloadsOnControlPlanes = true;
+        castle.groups[0].dataDisks = castle.groups[1].dataDisks;
+    }
+    return castle;
+}
+
+/// What the lab has at one moment. None of the client's code is used to find out.
+struct Facts
+{
+    QStringList volumesWithData;
+    qsizetype members = 0;
+    bool hasQuorum = false;
+    bool isServing = false;
+};
+
+class History
+{
+public:
+    explicit History(int seed)
+        : m_random(quint32(seed))
+        , m_stage(1, randomCastle(m_random))
+    {
+        log << u"%1 control planes, %2 workers, %3 replicas"_s.arg(controlPlanes().count)
+                   .arg(workers().count)
+                   .arg(m_stage.castle.components.longhorn->replicas);
+        m_stage.confirmed = [this](const Plan &plan) { m_plan = plan; };
+    }
+
+    void playEpisode()
+    {
+        if (oneIn(3)) {
+            haveAccident();
+        }
+        if (oneIn(5)) {
+            destroy();
+        } else {
+            edit();
+        }
+        if (oneIn(3)) {
+            deploy(true);
+        }
+        deploy(false);
+    }
+
+    QStringList log;
+    QStringList violations;
+    int successes = 0;
+
+private:
+    bool oneIn(int chances) { return m_random.bounded(chances) == 0; }
+    Group &controlPlanes() { return m_stage.castle.groups[0]; }
+    Group &workers() { return m_stage.castle.groups[1]; }
+
+    void toggleAddresses(Group &group, const QString &one, const QString &other)
+    {
+        AddressRange &range = group.addresses[u"lan"_s];
+        range = parsed<AddressRange>(range == parsed<AddressRange>(one) ? other : one);
+        log << u"new addresses for "_s + group.key;
+    }
+
+    void edit()
+    {
+        QList<TalosPatch> &patches = controlPlanes().patches;
+        if (!patches.isEmpty() && !oneIn(3)) {
+            patches.clear();
+            log << u"the bad patch is removed"_s;
+            return;
+        }
+        switch (m_random.bounded(9)) {
+        case 0:
+            patches = {crashingApiServerPatch()};
+            log << u"a bad patch"_s;
+            break;
+        case 1:
+            controlPlanes().count = 4 - controlPlanes().count;
+            log << u"%1 control planes"_s.arg(controlPlanes().count);
+            break;
+        case 2:
+            toggleAddresses(controlPlanes(),
+                u"192.168.1.151-192.168.1.154"_s,
+                u"192.168.1.201-192.168.1.204"_s);
+            break;
+        case 3:
+            toggleAddresses(
+                workers(), u"192.168.1.155-192.168.1.179"_s, u"192.168.1.180-192.168.1.199"_s);
+            break;
+        case 4: {
+            Group &group = oneIn(2) ? controlPlanes() : workers();
+            group.memory.count += 512;
+            log << u"more memory for "_s + group.key;
+            break;
+        }
+        case 5:
+            workers().overrides.clear();
+            if (workers().count > 1) {
+                const int number = m_random.bounded(1, workers().count + 1);
+                workers().overrides[number].absent = true;
+                log << u"worker-%1 is absent"_s.arg(number);
+            }
+            break;
+        case 6:
+            workers().id += u'x';
+            log << u"the workers are replaced"_s;
+            break;
+        default:
+            workers().overrides.clear();
+            workers().count = m_random.bounded(1, 4);
+            log << u"%1 workers"_s.arg(workers().count);
+        }
+    }
+
+    void haveAccident()
+    {
+        auto &vms = m_stage.universe.world.vms;
+        if (vms.empty()) {
+            return;
+        }
+        auto &[key, vm] = *std::next(vms.begin(), m_random.bounded(int(vms.size())));
+        const int vmid = key;
+        const bool isLost = !oneIn(3);
+        log << vm.name() + (isLost ? u" is lost"_s : u" is switched off"_s);
+        if (isLost) {
+            m_stage.universe.world.removeVm(vmid);
+        } else {
+            m_stage.universe.guests.poweredOff(vmid);
+            vm.isRunning = false;
+        }
+        m_stage.pass(std::chrono::seconds(m_random.bounded(5, 120)));
+    }
+
+    [[nodiscard]] Facts facts()
+    {
+        const lab::TalosCluster *living = m_stage.living();
+        if (living == nullptr) {
+            return {};
+        }
+        QStringList volumes = living->volumes.all().keys();
+        volumes.removeIf(
+            [&](const QString &it) { return machinesWithData(m_stage, *living, it).isEmpty(); });
+        return {
+            volumes, living->etcd.members().size(), living->etcd.hasQuorum(), living->isServing};
+    }
+
+    [[nodiscard]] bool hasJoinedMachine() const
+    {
+        return std::ranges::any_of(m_stage.universe.guests.machines(), [](const auto &entry) {
+            return entry.second->disk().hasKubeletCertificate
+                && entry.second->stage() == lab::TalosMachine::Stage::Running;
+        });
+    }
+
+    [[nodiscard]] bool hasUnusableDisk()
+    {
+        const lab::TalosCluster *living = m_stage.living();
+        return living != nullptr
+            && std::ranges::any_of(
+                lab::longhornObjects(living->objects, u"Node"_s), [](const QJsonObject &object) {
+                    return QJsonDocument(object).toJson().contains("DiskFilesystemChanged");
+                });
+    }
+
+    void require(bool holds, const QString &violation)
+    {
+        if (!holds && !violations.contains(violation)) {
+            violations << violation;
+        }
+    }
+
+    /// A single control plane is down while the plan changes it.
+    void compare(const Facts &before, const Facts &now)
+    {
+        const bool isLossAccepted = m_plan.allowsDataLoss && m_plan.lostVolumes().contains(kClaim);
+        for (const QString &volume : before.volumesWithData) {
+            require(now.volumesWithData.contains(volume) || isLossAccepted,
+                u"a volume lost its last copy"_s);
+        }
+        require(
+            now.hasQuorum || !before.hasQuorum || before.members == 1, u"etcd lost its quorum"_s);
+    }
+
+    /// True if Castello would exit with 0.
+    bool run(Plan::Purpose purpose, bool isKilled)
+    {
+        m_plan = {};
+        const Blow blow = oneIn(2) ? Blow::DeathBeforeCall : Blow::DeathAfterCall;
+        Moment moment(
+            m_stage, blow, isKilled ? m_random.bounded(30, 100 << m_random.bounded(4)) : 0);
+        const auto outcome = m_stage.run(purpose, moment.stop());
+        moment.settle();
+        require(outcome.has_value(), u"a run never ended"_s);
+        const bool isDone = outcome && *outcome && (*outcome)->isComplete() && !moment.hasCome();
+        QString result = u"done"_s;
+        if (moment.hasCome()) {
+            result = u"killed at "_s + moment.what().left(80);
+        } else if (outcome && !*outcome) {
+            result = outcome->error().message;
+        } else if (outcome && !isDone) {
+            const auto &[step, error] = (*outcome)->run.rootFailures.first();
+            result = step + u": "_s + error.toString();
+        }
+        log << (purpose == Plan::Purpose::Deploy ? u"deploy: "_s : u"destroy: "_s) + result;
+        successes += isDone ? 1 : 0;
+        return isDone;
+    }
+
+    void deploy(bool isKilled)
+    {
+        m_stage.allowsDataLoss = oneIn(2);
+        m_stage.everySecond = [this, before = facts()]() mutable {
+            const Facts now = facts();
+            compare(std::exchange(before, now), now);
+        };
+        const bool hadCluster = hasJoinedMachine();
+        const bool couldAskLonghorn = facts().isServing; // else the next plan finds such a disk
+        const int bootstraps = m_stage.universe.guests.bootstrapCount();
+        const bool isDone = run(Plan::Purpose::Deploy, isKilled);
+        require(!hadCluster || m_stage.universe.guests.bootstrapCount() == bootstraps,
+            u"an empty cluster replaced one whose machines still ran"_s);
+        m_stage.everySecond = {};
+        require(!isDone || facts().isServing, u"no API server answers after a successful deploy"_s);
+        m_stage.pass(1min);
+        require(!isDone || facts().isServing,
+            u"no API server answers a minute after a successful deploy"_s);
+        require(!isDone || !couldAskLonghorn || !hasUnusableDisk(),
+            u"Longhorn cannot use the disk of a recreated machine"_s);
+        if (isDone && m_backedUp) {
+            require(m_stage.first[kClaim] == *m_backedUp,
+                u"the redeployed volume lacks the data of its last backup"_s);
+        }
+        if (isDone || !m_stage.universe.world.vms.empty()) {
+            m_backedUp.reset();
+        }
+    }
+
+    void destroy()
+    {
+        const bool failsBackup = oneIn(3);
+        if (failsBackup) {
+            m_stage.universe.guests.mishaps.add(
+                oneIn(2) ? lab::Mishap::BackupTargetFull : lab::Mishap::BackupTargetAway);
+            log << u"backups fail"_s;
+        }
+        const bool hadData = !facts().volumesWithData.isEmpty();
+        QByteArray content; // including what a pod wrote just before it ended
+        m_stage.everySecond = [this, &content] {
+            if (const lab::TalosCluster *living = m_stage.living();
+                living != nullptr && !living->volumes.all().isEmpty()) {
+                content = living->volumes.all().first().content;
+            }
+        };
+        const bool isDone = run(Plan::Purpose::Destroy, oneIn(4));
+        m_stage.everySecond = {};
+        m_stage.universe.guests.mishaps = {};
+        m_stage.pass(10s);
+        const auto promisesBackup
+            = [](const VolumeChange &it) { return it.fate == VolumeChange::Fate::BackedUp; };
+        if (!hadData || !facts().volumesWithData.isEmpty()) {
+            return;
+        }
+        require(!m_plan.volumes.isEmpty(), u"a destroy lost a volume that its plan did not name"_s);
+        if (std::ranges::any_of(m_plan.volumes, promisesBackup)) {
+            require(std::ranges::contains(m_stage.stored(), content, &lab::StoredBackup::content),
+                u"a destroy lost data that its plan promised to back up"_s);
+            m_backedUp = isDone ? std::optional(content) : std::nullopt;
+        }
+    }
+
+    QRandomGenerator m_random;
+    DataStage m_stage;
+    Plan m_plan; ///< of the current run
+    std::optional<QByteArray> m_backedUp; ///< by a destroy, until the next deploy
+};
+
+} // namespace
+
+class TestHistories : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void loseNothing_data()
+    {
+        QTest::addColumn<int>("seed");
+        if (const int only = qEnvironmentVariableIntValue("CASTELLO_SEED"); only > 0) {
+            QTest::newRow(QByteArray::number(only)) << only;
+            return;
+        }
+        const int count = qEnvironmentVariable("CASTELLO_HISTORIES", u"200"_s).toInt();
+        Shard shard;
+        for (int seed = 1; seed <= count; ++seed) {
+            shard.addRow(QByteArray::number(seed), seed);
+        }
+    }
+
+    void loseNothing()
+    {
+        QFETCH(const int, seed);
+        History history(seed);
+        for (int i = 0; i < kEpisodes && history.violations.isEmpty(); ++i) {
+            history.playEpisode();
+        }
+        QVERIFY2(history.violations.isEmpty(),
+            qPrintable((history.violations + history.log).join(u'\n').left(3500)));
+        m_successes += history.successes;
+        ++m_histories;
+    }
+
+    // A client that refuses everything would lose nothing either.
+    void cleanupTestCase()
+    {
+        qInfo("%d runs succeeded in %d histories", m_successes, m_histories);
+        QVERIFY(m_histories < 10 || m_successes >= m_histories);
+    }
+
+private:
+    int m_successes = 0;
+    int m_histories = 0;
+};
+
+QTEST_GUILESS_MAIN(TestHistories)
+
+} // namespace tst_histories
+
+#include "tst_histories.moc"
