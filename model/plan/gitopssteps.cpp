@@ -178,7 +178,7 @@ void addGitOps(PlanDraft &draft)
         draft.add(makeStep(StepKind::RemoveLonghorn, castle),
             machinesSettled + QList {pushed, connected});
     }
-    const QStringList takenOut = partsTakenOut(draft); // a note says that they are not applied
+    const QStringList takenOut = partsTakenOut(draft); // see addUnlistedKustomizations
     for (const FluxPart &part : *kustomizations) {
         if (takenOut.contains(part.name) || (!draft.has(connected) && isReady(seen, part.name))) {
             continue;
@@ -193,6 +193,17 @@ void addGitOps(PlanDraft &draft)
             after = draft.has(connected) ? QList {connected} : machinesSettled;
         }
         draft.add(makeStep(StepKind::AwaitFlux, part.name), after);
+    }
+}
+
+void addUnlistedKustomizations(PlanDraft &draft)
+{
+    if (!draft.world.gitOps) {
+        return;
+    }
+    const QList<StepId> everythingElse = lastSteps(draft.plan);
+    for (const QString &name : partsTakenOut(draft)) {
+        draft.add(makeStep(StepKind::AwaitFlux, name), everythingElse);
     }
 }
 
@@ -236,7 +247,8 @@ void addGitOpsNotes(PlanDraft &draft)
     if (const QStringList taken = partsTakenOut(draft); !taken.isEmpty()) {
         draft.plan.notes.append(Text::tr(
             "the workloads repository does not list these Kustomizations of the castle, so the "
-            "deploy does not apply them: %1. If Longhorn or Cilium is installed, it keeps running "
+            "deploy cannot apply them and fails at its end: %1. If Longhorn or Cilium is "
+            "installed, it keeps running "
             "without updates. Add them to the cluster's folder again, or remove the components "
             "from the castle")
                 .arg(taken.join(", "_L1)));

@@ -15,6 +15,10 @@ namespace castello {
 /// nothing where the castle has no Flux.
 void addGitOps(PlanDraft &draft);
 
+/// Waits, after all other steps, for the castle's Kustomizations that the repository does not list.
+/// The rest of the castle is deployed, and the deploy then fails instead of reporting success.
+void addUnlistedKustomizations(PlanDraft &draft);
+
 /// Preparing the secrets also opens them to the operators that the castle names now, and keeps the
 /// castle's own files in Git: with whatever a deploy changes, so that the next one, from another
 /// computer, does not take it back.

@@ -169,6 +169,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addRestores(draft);
     addMachineChanges(draft);
     addTofuRenewal(draft);
+    addUnlistedKustomizations(draft);
     addTofuNotes(draft);
     addResourceNotes(draft);
     addOwnershipNotes(draft);

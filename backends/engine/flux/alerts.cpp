@@ -11,6 +11,17 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
+Error missingWebhook(const Site &site, const Alerts &alerts)
+{
+    return {ErrorCode::NotFound,
+        Text::tr("alerts need the address of their webhook, and %1 has no “%2”; %3")
+            .arg(site.keys->description(),
+                alerts.credentials,
+                site.keys->remedy(alerts.credentials)),
+        {},
+        {}};
+}
+
 Async<std::optional<QJsonObject>> alertsSecret(ClusterPointer cluster, std::stop_token stop)
 {
     const auto alerts = cluster->castle.components.alerts;
@@ -30,11 +41,7 @@ Async<std::optional<QJsonObject>> alertsSecret(ClusterPointer cluster, std::stop
                 co_return std::nullopt;
             }
         }
-        co_return failure(ErrorCode::NotFound,
-            Text::tr("alerts need the address of their webhook, and %1 has no “%2”; %3")
-                .arg(site->keys->description(),
-                    alerts->credentials,
-                    site->keys->remedy(alerts->credentials)));
+        co_return std::unexpected(missingWebhook(*site, *alerts));
     }
     const QString address = QString::fromUtf8(kept->reveal().trimmed());
     if (!alerts->credentials.startsWith(kAlertsEntryPrefix)

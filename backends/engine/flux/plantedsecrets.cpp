@@ -44,6 +44,9 @@ Async<QList<PlantedSecret>> wantedSecrets(ClusterPointer cluster, std::stop_toke
     if (webhook && *webhook) {
         const QString address = (*webhook)->value(u"stringData")[u"address"].toString();
         secrets.append({refOf(**webhook), secretData(u"address"_s, address.toUtf8())});
+    } else if (components.alerts) {
+        secrets.append({{u"v1"_s, u"Secret"_s, u"flux-system"_s, kAlertsSecret},
+            std::unexpected(webhook ? missingWebhook(site, *components.alerts) : webhook.error())});
     }
     if (components.backups && components.backups->isBucket()) {
         const auto keys = co_await backupKeys(cluster);

@@ -46,6 +46,7 @@ private Q_SLOTS:
     void noShutdownWhileAnotherMemberOfEtcdIsDown();
     void noKeysForWhoeverAnswersAfterTheNote();
     void theNoteWaitsForALock();
+    void aLockIsNamedByItsTask();
     void theOnlyVmStaysWhenItHasAnotherCastlesName();
 };
 
@@ -107,6 +108,22 @@ void TestLastChecks::theNoteWaitsForALock()
     QVERIFY2(outcome.isComplete(), qPrintable(outcome.words.join(u'\n')));
     QVERIFY(std::ranges::any_of(
         outcome.said, [](const auto &said) { return said.second.contains(u"a lock of Proxmox"); }));
+}
+
+void TestLastChecks::aLockIsNamedByItsTask()
+{
+    CastleStage stage(oneMachine());
+    QVERIFY(stage.run(Plan::Purpose::Deploy).value().value().isComplete());
+    lab::World &world = stage.universe.world;
+    const QByteArray scenario = R"({"faults": [{"task": "*", "fault": "lock-timeout"}]})";
+    world.faults = lab::FaultScript(lab::readScenario(scenario, {}).value());
+    std::ignore
+        = world.tasks.create(u"pve"_s, u"vzdump"_s, u"400"_s, world.tasks.all().first()->owner);
+    stage.castle.groups.first().systemDisk = Mebibytes::fromGibibytes(99);
+    const StageOutcome outcome = stage.run(Plan::Purpose::Deploy).value().value();
+    QVERIFY(std::ranges::any_of(outcome.said, [](const auto &said) {
+        return said.second.contains(u"held by a task that backs VM 400 up");
+    }));
 }
 
 void TestLastChecks::theOnlyVmStaysWhenItHasAnotherCastlesName()

@@ -142,6 +142,18 @@ private Q_SLOTS:
         QCOMPARE(stage.item(u"machine/worker-1"_s).reason, u"Paused"_s);
     }
 
+    void healthNamesAVmThatHaGaveUp()
+    {
+        LivingStage stage(twoMachines());
+        stage.universe.guests.poweredOff(420);
+        workerVm(stage).isRunning = false;
+        stage.universe.world.ha.add(420);
+        stage.universe.world.ha.strand(420, u"error"_s);
+        stage.universe.scheduler.advance(2min);
+        stage.report = stage.lookOnce().report;
+        QCOMPARE(stage.item(u"machine/worker-1"_s).reason, u"HaError"_s);
+    }
+
     void eventsLeaveOutTasksOfAnEarlierVm()
     {
         LivingStage stage(twoMachines());

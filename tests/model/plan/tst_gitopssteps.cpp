@@ -185,8 +185,9 @@ void TestGitOpsSteps::partsTakenOutAreNamed()
     ObservedWorld world = healthyWorld(castle);
     world.gitOps = settled();
     const Plan plan = deploy(castle, world);
-    QVERIFY(plan.isEmpty());
-    QVERIFY(hasNote(plan, u"does not apply them: infra-longhorn."_s));
+    QCOMPARE(plan.steps.size(), 1);
+    QCOMPARE(plan.steps.first().id, stepId(StepKind::AwaitFlux, u"infra-longhorn"_s));
+    QVERIFY(hasNote(plan, u"fails at its end: infra-longhorn."_s));
     // One that is new in the castle is not there either.
     world.gitOps->isPushed = false;
     world.gitOps->changes = {

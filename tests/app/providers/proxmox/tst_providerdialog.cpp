@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Connecting to a Proxmox as a person does it, against a lab of the test's own: certificate, token
 // or password with second factor, rights, and the import into the castle.
+#include "app/providers/proxmox/window/offerbox.h"
 #include "app/providers/proxmox/window/serverbox.h"
 #include "app/widgets/noticebar.h"
 #include "app/widgets/style/appstyle.h"
@@ -63,6 +64,7 @@ private Q_SLOTS:
     void aTokenWithoutRightsIsToldTheCommands();
     void aPersonIsAskedForTheCode();
     void aWrongTokenIsRefused();
+    void keepsTheIsoStorageOfTheCastle();
     void nobodyThere();
     void canBeStopped();
     void closesWhileItAsks();
@@ -383,6 +385,22 @@ void TestProviderDialog::aPersonIsAskedForTheCode()
     click(u"providerAgain"_s); // with the ticket: nobody is asked again
     QTRY_VERIFY_WITH_TIMEOUT(see(u"providerImport"_s)->isEnabled(), kLong);
     QVERIFY(!see(u"codeDialog"_s));
+}
+
+void TestProviderDialog::keepsTheIsoStorageOfTheCastle()
+{
+    ProviderSurvey survey;
+    survey.view.release = {u"9.2.11"_s, u"9.2"_s};
+    survey.view.hosts = {{u"pve1"_s, true}};
+    survey.view.storages[u"pve1"_s]
+        = {{u"files"_s, u"dir"_s, {u"import"_s}, true}, {u"isos"_s, u"dir"_s, {u"iso"_s}, true}};
+    ProxmoxSettings provider;
+    provider.imageStorage = u"isos"_s;
+    OfferBox box;
+    box.setWish(provider, {u"pve1"_s}, {});
+    box.showSurvey(survey);
+    box.writeTo(&provider);
+    QCOMPARE(provider.imageStorage, u"isos"_s);
 }
 
 void TestProviderDialog::aWrongTokenIsRefused()

@@ -199,6 +199,13 @@ void TestEtcdBackups::aFullDiskLeavesNothing()
         QVERIFY(written.error().message.contains(path));
     }
     QVERIFY(!QFileInfo::exists(path) && !QFileInfo::exists(path + u".part"_s));
+    {
+        const FileSizeLimit full(0);
+        PartFile file;
+        QVERIFY(file.open(path));
+        QVERIFY(!file.write("stays in the buffer") || !file.flush());
+    }
+    QVERIFY(!QFileInfo::exists(path + u".part"_s));
 }
 
 QTEST_GUILESS_MAIN(TestEtcdBackups)

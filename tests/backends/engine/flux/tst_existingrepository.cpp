@@ -73,6 +73,8 @@ private Q_SLOTS:
             "resources: [flux-system, apps.yaml, infrastructure.yaml]\n"}});
         CASTELLO_SAYS(deployFailure(stage), u"Flux did not apply the Kustomization infra-longhorn");
         QVERIFY(!stage.hasNamespace(u"longhorn-system"_s));
+        // Nothing is left to push now, and the castle is still incomplete.
+        CASTELLO_SAYS(deployFailure(stage), u"Flux did not apply the Kustomization infra-longhorn");
     }
 };
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A repository over the years: Renovate, people and newer releases of Castello all write into it.
 #include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/flux/plantedsecrets.h"
+#include "backends/engine/health/healthwatch.h"
 #include "backends/git/gitupdate.h"
 #include "backends/secrets/age/agekeys.h"
 #include "model/document/castledocument.h"
@@ -142,6 +144,21 @@ private Q_SLOTS:
         const QString said = home.deploy();
         CASTELLO_SAYS(said, u"is no address of a webhook");
         QVERIFY(!said.contains(u"hunter2") && home.universe.guests.machines().empty());
+    }
+
+    void namesAWebhookThatTheKeyStoreLacks()
+    {
+        DEPLOYED(home, small().allComponents().extras().castle());
+        const auto site = std::make_shared<Site>(*home.open());
+        const ClusterPointer cluster
+            = runInVirtualTime(home.universe.scheduler, inspect(site, {})).value().value()->cluster;
+        site->isLab = false; // the lab makes up an address
+        cluster->castle.components.alerts->credentials = u"alerts-new"_s;
+        ObservedGitOps seen;
+        seen.isConnected = true;
+        QVERIFY(runInVirtualTime(home.universe.scheduler, observePlantedSecrets(cluster, &seen, {}))
+                .value());
+        CASTELLO_SAYS(seen.reasons.join(u'\n'), u"has no “alerts-new”");
     }
 
     void takesVersionsOver_data()

@@ -238,6 +238,28 @@ private Q_SLOTS:
         QCOMPARE_GT(morning.usage->value(u"machine/worker-1"_s).points.size(), 50);
     }
 
+    void aPodOnTheHostNetworkHasNoTrafficOfItsOwn()
+    {
+        LivingStage stage;
+        stage.lookOnce();
+        ObservedCastle &seen = stage.lookout->seen;
+        const auto podTraffic = [&] {
+            seen.usage.clear();
+            qint64 received = 0;
+            std::ignore = stage.wait(lookAtUsage(stage.lookout, {u"worker-1"_s}, {}));
+            for (const UsageSeries &series : std::as_const(seen.usage)) {
+                received
+                    += series.kind == UsageSeries::Kind::Pod ? series.points.last().received : 0;
+            }
+            return received;
+        };
+        QCOMPARE_GT(podTraffic(), 0);
+        for (QJsonObject &pod : seen.objects[Watched::Pods]) {
+            pod[u"spec"] = QJsonObject {{u"hostNetwork"_s, true}};
+        }
+        QCOMPARE(podTraffic(), 0);
+    }
+
     void tellsACutOffHostFromADeadOne()
     {
         LivingStage stage;

@@ -5,6 +5,7 @@
 
 #include "backends/engine/upkeep/upkeep.h"
 #include "backends/engine/volumes/backupnow.h"
+#include "backends/engine/volumes/backuptarget.h"
 #include "backends/engine/volumes/takeback.h"
 #include "model/generate/flux/backupcomponents.h"
 #include "model/yaml/yamljson.h"
@@ -273,6 +274,27 @@ private Q_SLOTS:
             notes.contains(u"gets new values") && !notes.contains(u"CANARY"), qPrintable(notes));
         QCOMPARE(deployFailure(stage), QString());
         QCOMPARE(planOf(stage).steps, {});
+    }
+
+    void keysOfTheBucketGoOnlyToTheirFirstServer()
+    {
+        Castle castle = DataStage::dataCastle();
+        castle.components.backups->target = u"s3://castles@garage/tazlab/"_s;
+        castle.components.backups->endpoint = u"https://nas.lan:3900"_s;
+        DataStage stage(1, castle);
+        QVERIFY(stage.wait(stage.open()->keys->write(u"backups"_s, Secret("id:CANARY"))));
+        const auto keysFor = [&stage](const QString &endpoint) {
+            const auto site = std::make_shared<Site>(*stage.open());
+            const ClusterPointer cluster = stage.wait(inspect(site, {})).value()->cluster;
+            site->isLab = false;
+            cluster->castle.components.backups->endpoint = endpoint;
+            return stage.wait(backupKeys(cluster));
+        };
+        QVERIFY(keysFor(u"https://nas.lan:3900"_s));
+        const auto elsewhere = keysFor(u"https://elsewhere.example.org"_s);
+        QVERIFY(!elsewhere);
+        QCOMPARE(elsewhere.error().code, ErrorCode::Conflict);
+        QVERIFY(keysFor(u"https://nas.lan:3900"_s));
     }
 
     void aDestroyNamesBackingImages()

@@ -3,6 +3,7 @@
 //
 // Machines are restarted, recreated and removed without losing Longhorn's data.
 
+#include "backends/engine/steps/steps.h"
 #include "backends/engine/verify.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datacopies.h"
@@ -223,6 +224,18 @@ private Q_SLOTS:
         };
         CASTELLO_SAYS(notesOf(planOf(stage)), u"Longhorn could not be asked");
         stage.fate = {};
+    }
+
+    void aBlockedDrainNamesItsVolumes()
+    {
+        DataStage stage(1);
+        const ClusterPointer cluster = stage.wait(inspect(stage.open(), {})).value()->cluster;
+        const Error timeout {
+            ErrorCode::Timeout, u"timed out"_s, u"longhorn-system/instance-manager-1"_s, {}};
+        CASTELLO_SAYS(stage.wait(steps::withBlockingVolumes(cluster, u"worker-1"_s, timeout, {}))
+                          .value()
+                          .message,
+            u"shop/data-1");
     }
 
     void aDetachedVolumeIsRebuiltWhenAWorkerIsRemoved()

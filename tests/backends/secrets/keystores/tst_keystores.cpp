@@ -1,13 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/age/age.h"
+#include "backends/secrets/encryptedfile.h"
 #include "backends/secrets/keystores/environmentkeystore.h"
 #include "backends/secrets/keystores/passphrasekeystore.h"
 
 #include <QDirIterator>
 #include <QFile>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
+
+#ifdef Q_OS_LINUX
+#include <unistd.h>
+#endif
 
 namespace tst_keystores {
 
@@ -38,6 +44,7 @@ class TestKeyStores : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aReadOnlyFileIsNamedAsSuch();
     void init();
     void passphraseFileKeepsEntries();
     void passphraseFileIsAgeAndPrivate();
@@ -58,6 +65,25 @@ void TestKeyStores::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     m_path = m_folder->filePath(u"castello/secrets.age"_s);
+}
+
+void TestKeyStores::aReadOnlyFileIsNamedAsSuch()
+{
+#ifdef Q_OS_LINUX // root can write to any file
+    constexpr uid_t kNobody = 65534;
+    const bool wasRoot = getuid() == 0 && setresuid(kNobody, kNobody, 0) == 0;
+    const auto restore = qScopeGuard([wasRoot] { QVERIFY(!wasRoot || setresuid(0, 0, 0) == 0); });
+#endif
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(u"keys.age"_s);
+    QVERIFY(writeEncryptedFile(path, "old"));
+    QVERIFY(QFile::setPermissions(path, QFile::ReadOwner));
+    if (QFileInfo(path).isWritable()) {
+        QSKIP("this user can write to read-only files");
+    }
+    const auto written = writeEncryptedFile(path, "new");
+    QVERIFY(!written && written.error().message.contains(u"is read-only"));
+    QCOMPARE(readAll(path), "old"_ba);
 }
 
 void TestKeyStores::passphraseFileKeepsEntries()

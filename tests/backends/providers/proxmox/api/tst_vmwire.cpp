@@ -48,6 +48,20 @@ private Q_SLOTS:
         spec.enablesAgent = ProxmoxCapabilities().fallsBackToAcpi();
         QVERIFY(setsAgent());
     }
+
+    void clearsTheProtectionThatACloneInherited()
+    {
+        ObservedVm clone;
+        clone.isProtected = true;
+        clone.claim.emplace();
+        const auto clears = [&clone] {
+            return cloneConfigParameters({}, {}, clone, {})
+                .contains(std::pair(u"protection"_s, u"0"_s));
+        };
+        QVERIFY(!clears()); // a user protected the finished machine
+        clone.claim->clone = QUuid::createUuid();
+        QVERIFY(clears());
+    }
 };
 
 static QMap<QString, QString> parametersOf(const VmSpec &spec)
