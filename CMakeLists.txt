@@ -105,7 +105,7 @@ endfunction()
 # Each unit instantiates the same templates anew, so a folder is one unit: docs/decisions/0016-a-folder-is-one-unit.md.
 function(castello_unite_folders name)
     # These folders share one unit with their subfolders, which are too small to pay for the headers that they include.
-    set(trees "app/panels|app/run|backends/lab/guests|backends/opening|model/import|model/providers|qml/canvas")
+    set(trees "app/panels|app/run|backends/lab/guests|backends/opening|model/import|model/providers|qml/canvas|qml/diagram")
     set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
     get_target_property(sources ${name} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")

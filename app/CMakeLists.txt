@@ -9,6 +9,7 @@ target_sources(castello_app PRIVATE
     cli/commandhelp.cpp
     cli/commands/backups.cpp
     cli/commands/deploy.cpp
+    cli/commands/diagram.cpp
     cli/commands/edit.cpp
     cli/commands/etcd.cpp
     cli/commands/exporttofu.cpp
@@ -51,7 +52,7 @@ target_sources(castello_app PRIVATE
     startup.cpp
     tlsselftest.cpp
 )
-target_link_libraries(castello_app PUBLIC castello_opening PRIVATE castello_archive)
+target_link_libraries(castello_app PUBLIC castello_opening PRIVATE castello_archive castello_diagram)
 qt_add_resources(castello_app samples PREFIX /samples BASE ${CMAKE_SOURCE_DIR}/resources/samples
     FILES ${CMAKE_SOURCE_DIR}/resources/samples/tazlab.castle.yaml)
 

@@ -53,9 +53,9 @@ void prepareApplication(QCoreApplication &application, const QString &language)
 
 void prepareDrawing()
 {
-    constexpr auto kSmoothing = "QSG_DISTANCEFIELD_ANTIALIASING";
-    if (!qEnvironmentVariableIsSet(kSmoothing)) {
-        qputenv(kSmoothing, "gray");
+    if (!qEnvironmentVariableIsSet("QT_QUICK_BACKEND")
+        && !qEnvironmentVariableIsSet("QSG_RHI_BACKEND")) {
+        qputenv("QT_QUICK_BACKEND", "software");
     }
 #ifdef __GLIBC__
     constexpr int kLarge = 256 * 1024; // a fixed one; by default it grows with what is freed

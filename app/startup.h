@@ -15,8 +15,8 @@ void prepareApplication(QCoreApplication &application, const QString &language =
 /// Tells the libraries below what a canvas with hundreds of machines needs. Call it first.
 /// - Large pieces of memory go back to the system when they are freed: left to itself, glibc keeps
 /// pictures of the view in its heap, 12 MiB for a large castle.
-/// - Text is smoothed in grey: in colours it takes up to a sixth more of a frame where there is no
-/// graphics card, and leaves coloured edges where the drawing is scaled.
+/// - Qt Quick uses its software renderer. The diagram is one painted image, which a graphics card
+/// would only copy, and emulated OpenGL is several times slower.
 void prepareDrawing();
 
 /// Whether a word on the command line can name a castle: it ends in `.yaml` or `.yml`.

@@ -78,15 +78,14 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Six machines with Longhorn and Flux, ready to rehearse</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Sample</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Begin in one of these ways (Enter takes the first), or click the tiles of the palette.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>FlowSwitches</name>
+    <message>
+        <source>Lines to show</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -94,6 +93,13 @@
     <name>Minimap</name>
     <message>
         <source>Overview of the canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>PendingChip</name>
+    <message>
+        <source>Not deployed yet:  %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -408,6 +414,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Unit</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>mixed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>an empty field</comment>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::CanvasCommands</name>
@@ -425,14 +440,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Removes a machine from the selected group</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Connect to network</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Choose the network with the arrows, then press Enter</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -495,11 +502,62 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Finds an item on the canvas by its name, address or %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>C&amp;onnect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Draws a line. Choose its other end with the arrows, then press Enter</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select ne&amp;xt line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Selects a line of the item, so that you can delete it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Moves the selected items to the clipboard, as YAML</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies the selected items to the clipboard, as YAML</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pa&amp;ste</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Adds the items that are on the clipboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select machines, a network, an application, Traefik or Longhorn first</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::CanvasGestures</name>
     <message>
         <source>Drop it on a host</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::CanvasKeys</name>
+    <message>
+        <source>Line from %1 to %2</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -526,19 +584,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation>
             <numerusform>Distribute %Ln item</numerusform>
             <numerusform>Distribute %Ln items</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Move %1</source>
-        <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>Move %Ln item(s)</source>
-        <comment>undo</comment>
-        <translation>
-            <numerusform>Move %Ln item</numerusform>
-            <numerusform>Move %Ln items</numerusform>
         </translation>
     </message>
     <message>
@@ -1127,6 +1172,69 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::DiagramCommands</name>
+    <message>
+        <source>&amp;Hide addresses in pictures</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leaves addresses and the names of hosts and repositories out of exported diagrams</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saves the diagram as SVG, PNG or PDF</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Copy as image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies the diagram to the clipboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The diagram is empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Traffic lines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;GitOps lines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Storage lines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Network lines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows or hides these lines of the diagram</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Export the diagram</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The diagram was saved as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The diagram was copied as an image.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::DifferenceView</name>
     <message>
         <source>Differences, line by line</source>
@@ -1535,6 +1643,22 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>&amp;Replace it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Leave “%1” while its run is in progress?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The run continues in the background. The next castle cannot be deployed until it has ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Leave</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Stay</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2035,6 +2159,85 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Add %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a frame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The clipboard has no items of a castle. Copy items, or YAML with one of these keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The clipboard cannot be pasted: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only machines, networks, components, applications and charts can be copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle already has these items, and can have only one of each</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Paste %n item(s)</source>
+        <translation>
+            <numerusform>Paste %n item</numerusform>
+            <numerusform>Paste %n items</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A Helm chart gets its host names and volumes from its values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines connect to a network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A network connects to machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik routes a host name to an application or to Monitoring</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn provides volumes to applications</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Monitoring connects to Traefik for a host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An application connects to Traefik for a host name, or to Longhorn for a volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already has the host name %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Route a host name to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a volume to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill in every field</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove a line of %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3144,6 +3347,33 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::LinkDialog</name>
+    <message>
+        <source>Traefik sends requests for this name to the application. Point the name’s DNS record to Traefik.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn stores the volume. It can grow later, but it cannot shrink.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Size</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Mount path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::LivingPanel</name>
     <message>
         <source>Shows only what concerns the item that is selected on the canvas</source>
@@ -3496,9 +3726,28 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::NameEditor</name>
+    <message>
+        <source>New name</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::NowBox</name>
     <message>
         <source>Now</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::NumberField</name>
+    <message>
+        <source>mixed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>an empty field</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4813,6 +5062,26 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>text that is not a valid branch name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an environment variable that is invalid, set twice, or a secret in plaintext</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a health check path that is not a URL path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an invalid CPU request, or a memory limit below the request</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a secret of an application without a key store entry or a cluster key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a volume that cannot be created, mounted or shared</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6927,10 +7196,6 @@ After: %2</source>
     </message>
     <message>
         <source>Write the one at which Let’s Encrypt reaches you.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This e-mail address is an example, which the issuer refuses; write yours</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -9402,10 +9667,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drop control planes or workers here</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>on host %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9433,14 +9694,6 @@ After: %2</source>
         <source>no network</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln core(s) · %1</source>
-        <comment>machine</comment>
-        <translation>
-            <numerusform>%Ln core · %1</numerusform>
-            <numerusform>%Ln cores · %1</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Control plane</source>
         <translation type="unfinished"></translation>
@@ -9467,27 +9720,6 @@ After: %2</source>
     </message>
     <message>
         <source>Endpoint</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VIP %1</source>
-        <comment>shared address of the API</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>API %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Traefik · %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt, staging</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -12782,11 +13014,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <comment>machines of a group: on this host, and in all</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>degraded</source>
         <comment>state of a machine</comment>
         <translation type="unfinished"></translation>
@@ -13026,10 +13253,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>example: fine in the lab</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14380,18 +14603,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>To rehearse a replica, choose “Lab as %1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The replica at %1 is shown</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>API by load balancer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Public address</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14608,10 +14819,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the workloads repository does not list these Kustomizations of the castle, so the deploy does not apply them: %1. If Longhorn or Cilium is installed, it keeps running without updates. Add them to the cluster&apos;s folder again, or remove the components from the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>its VM exists without a machine config; it is stopped and changed</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14689,10 +14896,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Write a name without spaces and without “..”, such as main.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Key store entries such as “%1” are reserved for backups and alerts</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14860,10 +15063,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“%1” is reserved for backups or alerts and was not sent to %2; name another entry. If you did not write this castle, do not trust it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>stores an uploaded file</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14922,6 +15121,432 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the Secret %1 gets new values from the castle and the key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rename machine %1 to %2</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository does not list these Kustomizations of the castle, so the deploy cannot apply them and fails at its end: %1. If Longhorn or Cilium is installed, it keeps running without updates. Add them to the cluster&apos;s folder again, or remove the components from the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Region %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The volumes of %1 need Longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add components.longhorn.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name of a PVC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use lowercase letters, digits and dashes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A volume cannot be mounted at “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give each volume its own absolute path, such as /data.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The replicas of %1 cannot share the ReadWriteOnce volume “%2”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run one replica, or set accessMode to ReadWriteMany. Kubernetes cannot change the mode of an existing PVC.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name of an environment variable</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use letters, digits and underscores, and do not begin with a digit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is set in both env and secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove one of the two.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 looks like a secret, and env is stored in Git in plaintext</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move the variable to secrets, which names a key store entry.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 must name a key store entry that begins with “%2”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write a name such as %1, and store the value with “castello secret set %1”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has no age key to decrypt the secrets of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run “castello identity cluster FILE”, and write the recipient that it prints as secrets.cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not an amount of CPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write millicores, such as 250m.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The memory limit is below the request of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raise the limit, or lower the request.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a URL path</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write a path without spaces, such as /healthz.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Until there is an image, an empty web server runs, which fails the health check of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key store entries such as “%1” are reserved for backups, alerts and applications</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This e-mail address is an example, which is fine in the lab. Let’s Encrypt refuses it; write your own before a real deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 keeps its value in Git, because the key store has no “%3”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the application %1 needs a secret, and %2 has no “%3”; %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the key store entry “%1” is written to Git, encrypted with SOPS, as %2 of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is reserved for backups, alerts or applications and was not sent to %2; name another entry. If you did not write this castle, do not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resize %1</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Move %Ln item(s)</source>
+        <comment>undo</comment>
+        <translation>
+            <numerusform>Move %Ln item</numerusform>
+            <numerusform>Move %Ln items</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>One machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The smallest cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Hugo blog</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik, HTTPS and Flux</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Home lab</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Three hosts, with backups</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Home and AWS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One castle, two targets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A text on the diagram. It changes nothing in the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Frame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A labelled outline around a part of the diagram. It changes nothing in the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <comment>lines of the diagram</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Networks</source>
+        <comment>lines of the diagram</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 vCPU, %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>subnet %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>survives %n zone(s)</source>
+        <translation>
+            <numerusform>survives %n zone</numerusform>
+            <numerusform>survives %n zones</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>survives no zone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>survives %n host(s)</source>
+        <translation>
+            <numerusform>survives %n host</numerusform>
+            <numerusform>survives %n hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>survives no host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>belongs on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs on %2, but the castle places it on %3. A deploy does not migrate VMs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API open to the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API limited to your networks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>daily, keep %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>keep %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>arrow to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host name(s)</source>
+        <translation>
+            <numerusform>%n host name</numerusform>
+            <numerusform>%n host names</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ingress controller</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CPU and memory usage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>TLS certificates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every minute</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose “%1” as the target to see the cloud deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Follows %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s)</source>
+        <translation>
+            <numerusform>%n pod</numerusform>
+            <numerusform>%n pods</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) of metrics</source>
+        <translation>
+            <numerusform>%n day of metrics</numerusform>
+            <numerusform>%n days of metrics</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Helm chart %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” has no known format; use a name that ends in .svg, .png or .pdf</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the diagram cannot be written to %1; check that its folder exists and is writable</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%L1 %</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove from the drawing</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit text</source>
+        <comment>undo</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--theme takes “light” or “dark”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the colours of the diagram: light (the default) or dark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>leave out addresses and the names of hosts and repositories, for publishing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>draw the castle into the SVG, PNG or PDF file that --out names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>name the file to write with --out, for example --out cluster.svg</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wrote the diagram of %1 to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>shown when the run has ended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Line of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the line removes this setting.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Note or frame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is part of the diagram only. Press F2 on the canvas to edit its text.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dia&amp;gram</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Li&amp;nes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

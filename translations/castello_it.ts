@@ -81,13 +81,12 @@
         <source>From my %1</source>
         <translation>Dal mio %1</translation>
     </message>
+</context>
+<context>
+    <name>FlowSwitches</name>
     <message>
-        <source>Six machines with Longhorn and Flux, ready to rehearse</source>
-        <translation>Sei macchine con Longhorn e Flux, pronte per una prova</translation>
-    </message>
-    <message>
-        <source>Sample</source>
-        <translation>Esempio</translation>
+        <source>Lines to show</source>
+        <translation>Linee da mostrare</translation>
     </message>
 </context>
 <context>
@@ -95,6 +94,13 @@
     <message>
         <source>Overview of the canvas</source>
         <translation>Panoramica del canvas</translation>
+    </message>
+</context>
+<context>
+    <name>PendingChip</name>
+    <message>
+        <source>Not deployed yet:  %1</source>
+        <translation>Non ancora applicato:  %1</translation>
     </message>
 </context>
 <context>
@@ -410,6 +416,15 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Unit</source>
         <translation>Unità</translation>
     </message>
+    <message>
+        <source>mixed</source>
+        <translation>valori diversi</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>an empty field</comment>
+        <translation>nessuno</translation>
+    </message>
 </context>
 <context>
     <name>castello::CanvasCommands</name>
@@ -428,14 +443,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Removes a machine from the selected group</source>
         <translation>Rimuove una macchina dal gruppo selezionato</translation>
-    </message>
-    <message>
-        <source>&amp;Connect to network</source>
-        <translation>&amp;Collega a una rete</translation>
-    </message>
-    <message>
-        <source>Choose the network with the arrows, then press Enter</source>
-        <translation>Scegli la rete con le frecce, poi premi Invio</translation>
     </message>
     <message>
         <source>Place on &amp;host</source>
@@ -497,12 +504,63 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Finds an item on the canvas by its name, address or %1</source>
         <translation>Trova un elemento sul canvas per nome, indirizzo o %1</translation>
     </message>
+    <message>
+        <source>C&amp;onnect</source>
+        <translation>C&amp;onnetti</translation>
+    </message>
+    <message>
+        <source>Draws a line. Choose its other end with the arrows, then press Enter</source>
+        <translation>Traccia una linea. Scegli l’altra estremità con le frecce, poi premi Invio</translation>
+    </message>
+    <message>
+        <source>Select ne&amp;xt line</source>
+        <translation>&amp;Seleziona la linea successiva</translation>
+    </message>
+    <message>
+        <source>Selects a line of the item, so that you can delete it</source>
+        <translation>Seleziona una linea dell’elemento, per poterla eliminare</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>Ta&amp;glia</translation>
+    </message>
+    <message>
+        <source>Moves the selected items to the clipboard, as YAML</source>
+        <translation>Sposta gli elementi selezionati negli appunti, come YAML</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Copia</translation>
+    </message>
+    <message>
+        <source>Copies the selected items to the clipboard, as YAML</source>
+        <translation>Copia gli elementi selezionati negli appunti, come YAML</translation>
+    </message>
+    <message>
+        <source>Pa&amp;ste</source>
+        <translation>Inco&amp;lla</translation>
+    </message>
+    <message>
+        <source>Adds the items that are on the clipboard</source>
+        <translation>Aggiunge gli elementi che sono negli appunti</translation>
+    </message>
+    <message>
+        <source>Select machines, a network, an application, Traefik or Longhorn first</source>
+        <translation>Prima seleziona delle macchine, una rete, un’applicazione, Traefik o Longhorn</translation>
+    </message>
 </context>
 <context>
     <name>castello::CanvasGestures</name>
     <message>
         <source>Drop it on a host</source>
         <translation>Rilascialo su un host</translation>
+    </message>
+</context>
+<context>
+    <name>castello::CanvasKeys</name>
+    <message>
+        <source>Line from %1 to %2</source>
+        <translation>Linea da %1 a %2</translation>
     </message>
 </context>
 <context>
@@ -528,19 +586,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>
             <numerusform>Distribuisci %Ln elemento</numerusform>
             <numerusform>Distribuisci %Ln elementi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Move %1</source>
-        <comment>undo</comment>
-        <translation>Sposta %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Move %Ln item(s)</source>
-        <comment>undo</comment>
-        <translation>
-            <numerusform>Sposta %Ln elemento</numerusform>
-            <numerusform>Sposta %Ln elementi</numerusform>
         </translation>
     </message>
     <message>
@@ -1129,6 +1174,69 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
+    <name>castello::DiagramCommands</name>
+    <message>
+        <source>&amp;Hide addresses in pictures</source>
+        <translation>&amp;Nascondi gli indirizzi nelle immagini</translation>
+    </message>
+    <message>
+        <source>Leaves addresses and the names of hosts and repositories out of exported diagrams</source>
+        <translation>Omette gli indirizzi e i nomi di host e repository dai diagrammi esportati</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>&amp;Esporta…</translation>
+    </message>
+    <message>
+        <source>Saves the diagram as SVG, PNG or PDF</source>
+        <translation>Salva il diagramma come SVG, PNG o PDF</translation>
+    </message>
+    <message>
+        <source>&amp;Copy as image</source>
+        <translation>&amp;Copia come immagine</translation>
+    </message>
+    <message>
+        <source>Copies the diagram to the clipboard</source>
+        <translation>Copia il diagramma negli appunti</translation>
+    </message>
+    <message>
+        <source>The diagram is empty</source>
+        <translation>Il diagramma è vuoto</translation>
+    </message>
+    <message>
+        <source>&amp;Traffic lines</source>
+        <translation>Linee del &amp;traffico</translation>
+    </message>
+    <message>
+        <source>&amp;GitOps lines</source>
+        <translation>Linee &amp;GitOps</translation>
+    </message>
+    <message>
+        <source>&amp;Storage lines</source>
+        <translation>Linee dello &amp;storage</translation>
+    </message>
+    <message>
+        <source>&amp;Network lines</source>
+        <translation>Linee di &amp;rete</translation>
+    </message>
+    <message>
+        <source>Shows or hides these lines of the diagram</source>
+        <translation>Mostra o nasconde queste linee del diagramma</translation>
+    </message>
+    <message>
+        <source>Export the diagram</source>
+        <translation>Esporta il diagramma</translation>
+    </message>
+    <message>
+        <source>The diagram was saved as %1.</source>
+        <translation>Il diagramma è stato salvato come %1.</translation>
+    </message>
+    <message>
+        <source>The diagram was copied as an image.</source>
+        <translation>Il diagramma è stato copiato come immagine.</translation>
+    </message>
+</context>
+<context>
     <name>castello::DifferenceView</name>
     <message>
         <source>Differences, line by line</source>
@@ -1538,6 +1646,22 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>&amp;Replace it</source>
         <translation>&amp;Sostituiscilo</translation>
+    </message>
+    <message>
+        <source>Leave “%1” while its run is in progress?</source>
+        <translation>Lasciare “%1” mentre la sua esecuzione è in corso?</translation>
+    </message>
+    <message>
+        <source>The run continues in the background. The next castle cannot be deployed until it has ended.</source>
+        <translation>L’esecuzione continua in background. Il deploy del prossimo castello sarà possibile solo al suo termine.</translation>
+    </message>
+    <message>
+        <source>&amp;Leave</source>
+        <translation>&amp;Lascia</translation>
+    </message>
+    <message>
+        <source>&amp;Stay</source>
+        <translation>&amp;Resta</translation>
     </message>
 </context>
 <context>
@@ -2040,6 +2164,85 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Add %1</source>
         <translation>Aggiungi %1</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>Aggiungi una nota</translation>
+    </message>
+    <message>
+        <source>Add a frame</source>
+        <translation>Aggiungi una cornice</translation>
+    </message>
+    <message>
+        <source>The clipboard has no items of a castle. Copy items, or YAML with one of these keys: %1</source>
+        <translation>Gli appunti non contengono elementi di un castello. Copia degli elementi, o del YAML con una di queste chiavi: %1</translation>
+    </message>
+    <message>
+        <source>The clipboard cannot be pasted: %1</source>
+        <translation>Impossibile incollare gli appunti: %1</translation>
+    </message>
+    <message>
+        <source>Only machines, networks, components, applications and charts can be copied</source>
+        <translation>Si possono copiare solo macchine, reti, componenti, applicazioni e chart</translation>
+    </message>
+    <message>
+        <source>The castle already has these items, and can have only one of each</source>
+        <translation>Il castello ha già questi elementi, e può averne uno solo per tipo</translation>
+    </message>
+    <message numerus="yes">
+        <source>Paste %n item(s)</source>
+        <translation>
+            <numerusform>Incolla %n elemento</numerusform>
+            <numerusform>Incolla %n elementi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A Helm chart gets its host names and volumes from its values</source>
+        <translation>Un chart Helm prende nomi host e volumi dai propri valori</translation>
+    </message>
+    <message>
+        <source>Machines connect to a network</source>
+        <translation>Le macchine si connettono a una rete</translation>
+    </message>
+    <message>
+        <source>A network connects to machines</source>
+        <translation>Una rete si connette alle macchine</translation>
+    </message>
+    <message>
+        <source>Traefik routes a host name to an application or to Monitoring</source>
+        <translation>Traefik instrada un nome host verso un’applicazione o verso il monitoraggio</translation>
+    </message>
+    <message>
+        <source>Longhorn provides volumes to applications</source>
+        <translation>Longhorn fornisce volumi alle applicazioni</translation>
+    </message>
+    <message>
+        <source>Monitoring connects to Traefik for a host name</source>
+        <translation>Il monitoraggio si connette a Traefik per avere un nome host</translation>
+    </message>
+    <message>
+        <source>An application connects to Traefik for a host name, or to Longhorn for a volume</source>
+        <translation>Un’applicazione si connette a Traefik per un nome host, o a Longhorn per un volume</translation>
+    </message>
+    <message>
+        <source>%1 already has the host name %2</source>
+        <translation>%1 ha già il nome host %2</translation>
+    </message>
+    <message>
+        <source>Route a host name to %1</source>
+        <translation>Instrada un nome host verso %1</translation>
+    </message>
+    <message>
+        <source>Add a volume to %1</source>
+        <translation>Aggiungi un volume a %1</translation>
+    </message>
+    <message>
+        <source>Fill in every field</source>
+        <translation>Compila tutti i campi</translation>
+    </message>
+    <message>
+        <source>Remove a line of %1</source>
+        <translation>Rimuovi una linea di %1</translation>
     </message>
 </context>
 <context>
@@ -3148,6 +3351,33 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
+    <name>castello::LinkDialog</name>
+    <message>
+        <source>Traefik sends requests for this name to the application. Point the name’s DNS record to Traefik.</source>
+        <translation>Traefik invia all’applicazione le richieste per questo nome. Fai puntare a Traefik il record DNS del nome.</translation>
+    </message>
+    <message>
+        <source>&amp;Host name</source>
+        <translation>Nome &amp;host</translation>
+    </message>
+    <message>
+        <source>Longhorn stores the volume. It can grow later, but it cannot shrink.</source>
+        <translation>Il volume è conservato da Longhorn. In seguito può crescere, ma non ridursi.</translation>
+    </message>
+    <message>
+        <source>&amp;Size</source>
+        <translation>&amp;Dimensione</translation>
+    </message>
+    <message>
+        <source>&amp;Mount path</source>
+        <translation>Percorso di &amp;mount</translation>
+    </message>
+    <message>
+        <source>&amp;Connect</source>
+        <translation>&amp;Connetti</translation>
+    </message>
+</context>
+<context>
     <name>castello::LivingPanel</name>
     <message>
         <source>Shows only what concerns the item that is selected on the canvas</source>
@@ -3500,10 +3730,29 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
+    <name>castello::NameEditor</name>
+    <message>
+        <source>New name</source>
+        <translation>Nuovo nome</translation>
+    </message>
+</context>
+<context>
     <name>castello::NowBox</name>
     <message>
         <source>Now</source>
         <translation>Ora</translation>
+    </message>
+</context>
+<context>
+    <name>castello::NumberField</name>
+    <message>
+        <source>mixed</source>
+        <translation>valori diversi</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>an empty field</comment>
+        <translation>nessuno</translation>
     </message>
 </context>
 <context>
@@ -4820,6 +5069,26 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>text that is not a valid branch name</source>
         <translation>un testo che non è un nome di branch valido</translation>
+    </message>
+    <message>
+        <source>an environment variable that is invalid, set twice, or a secret in plaintext</source>
+        <translation>una variabile d’ambiente non valida, impostata due volte, o con un segreto in chiaro</translation>
+    </message>
+    <message>
+        <source>a health check path that is not a URL path</source>
+        <translation>un percorso di health check che non è un percorso URL</translation>
+    </message>
+    <message>
+        <source>an invalid CPU request, or a memory limit below the request</source>
+        <translation>una richiesta di CPU non valida, o un limite di memoria inferiore alla richiesta</translation>
+    </message>
+    <message>
+        <source>a secret of an application without a key store entry or a cluster key</source>
+        <translation>un segreto di un’applicazione senza una voce dell’archivio delle chiavi o senza la chiave del cluster</translation>
+    </message>
+    <message>
+        <source>a volume that cannot be created, mounted or shared</source>
+        <translation>un volume che non si può creare, montare o condividere</translation>
     </message>
 </context>
 <context>
@@ -6935,10 +7204,6 @@ Dopo: %2</translation>
     <message>
         <source>Write the one at which Let’s Encrypt reaches you.</source>
         <translation>Scrivi quello a cui Let’s Encrypt ti raggiunge.</translation>
-    </message>
-    <message>
-        <source>This e-mail address is an example, which the issuer refuses; write yours</source>
-        <translation>Questo indirizzo e-mail è un esempio, che l&apos;autorità emittente rifiuta; scrivi il tuo</translation>
     </message>
     <message>
         <source>Nothing says which token opens your DNS</source>
@@ -9426,10 +9691,6 @@ Dopo: %2</translation>
         <translation>Trascinale su un host</translation>
     </message>
     <message>
-        <source>Drop control planes or workers here</source>
-        <translation>Rilascia qui control plane o worker</translation>
-    </message>
-    <message>
         <source>on host %1</source>
         <translation>sull&apos;host %1</translation>
     </message>
@@ -9456,14 +9717,6 @@ Dopo: %2</translation>
     <message>
         <source>no network</source>
         <translation>nessuna rete</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln core(s) · %1</source>
-        <comment>machine</comment>
-        <translation>
-            <numerusform>%Ln core · %1</numerusform>
-            <numerusform>%Ln core · %1</numerusform>
-        </translation>
     </message>
     <message>
         <source>Control plane</source>
@@ -9492,27 +9745,6 @@ Dopo: %2</translation>
     <message>
         <source>Endpoint</source>
         <translation>Endpoint</translation>
-    </message>
-    <message>
-        <source>VIP %1</source>
-        <comment>shared address of the API</comment>
-        <translation>VIP %1</translation>
-    </message>
-    <message>
-        <source>API %1</source>
-        <translation>API %1</translation>
-    </message>
-    <message>
-        <source>Traefik · %1</source>
-        <translation>Traefik · %1</translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt, staging</source>
-        <translation>Let’s Encrypt, staging</translation>
-    </message>
-    <message>
-        <source>Let’s Encrypt</source>
-        <translation>Let’s Encrypt</translation>
     </message>
     <message numerus="yes">
         <source>%Ln replica(s)</source>
@@ -12863,11 +13095,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>il portachiavi di sistema non è utilizzabile; accedi a un desktop con un portachiavi attivo (gnome-keyring, KWallet), oppure tieni i segreti in un file con passphrase: nelle Impostazioni della finestra, o con --keys file:PERCORSO</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <comment>machines of a group: on this host, and in all</comment>
-        <translation>%1 su %2</translation>
-    </message>
-    <message>
         <source>degraded</source>
         <comment>state of a machine</comment>
         <translation>degradata</translation>
@@ -13088,10 +13315,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
         <translation>l&apos;aggiornamento prosegue solo in un cluster sano, ed è rimasto invano %1; consulta “castello health FILE”, poi ripeti il deploy</translation>
-    </message>
-    <message>
-        <source>example: fine in the lab</source>
-        <translation>esempio: va bene nel lab</translation>
     </message>
     <message>
         <source>  available: %1 %2 (versions.%3 is %4)</source>
@@ -14441,18 +14664,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Cloud AWS</translation>
     </message>
     <message>
-        <source>To rehearse a replica, choose “Lab as %1”</source>
-        <translation>Per provare una replica scegli “Lab come %1”</translation>
-    </message>
-    <message>
-        <source>The replica at %1 is shown</source>
-        <translation>È mostrata la replica su %1</translation>
-    </message>
-    <message>
-        <source>API by load balancer</source>
-        <translation>API via load balancer</translation>
-    </message>
-    <message>
         <source>Public address</source>
         <translation>Indirizzo pubblico</translation>
     </message>
@@ -14625,10 +14836,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>dopo questa modifica non si può dire quale disco dati di %1 sia quale; modificane o aggiungine uno alla volta, ciascuno con una dimensione propria, con un deploy in mezzo. Scollega prima i dischi aggiunti a mano</translation>
     </message>
     <message>
-        <source>the workloads repository does not list these Kustomizations of the castle, so the deploy does not apply them: %1. If Longhorn or Cilium is installed, it keeps running without updates. Add them to the cluster&apos;s folder again, or remove the components from the castle</source>
-        <translation>il repository dei workload non elenca queste Kustomization del castello, quindi il deploy non le applica: %1. Se Longhorn o Cilium è installato, resta in esecuzione senza aggiornamenti. Aggiungile di nuovo alla cartella del cluster, oppure togli i componenti dal castello</translation>
-    </message>
-    <message>
         <source>its VM exists without a machine config; it is stopped and changed</source>
         <translation>la sua VM esiste senza configurazione; viene arrestata e modificata</translation>
     </message>
@@ -14707,10 +14914,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Write a name without spaces and without “..”, such as main.</source>
         <translation>Scrivi un nome senza spazi e senza “..”, ad esempio main.</translation>
-    </message>
-    <message>
-        <source>Key store entries such as “%1” are reserved for backups and alerts</source>
-        <translation>Le voci dell’archivio delle chiavi come “%1” sono riservate a backup e avvisi</translation>
     </message>
     <message>
         <source>Store the token under another name. If you did not write this castle, do not trust it.</source>
@@ -14877,10 +15080,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 è stato salvato, ma non è in Git</translation>
     </message>
     <message>
-        <source>“%1” is reserved for backups or alerts and was not sent to %2; name another entry. If you did not write this castle, do not trust it</source>
-        <translation>“%1” è una voce riservata a backup o avvisi e non è stata inviata a %2; indica un’altra voce. Se non hai scritto tu questo castello, non fidarti</translation>
-    </message>
-    <message>
         <source>stores an uploaded file</source>
         <translation>salva un file caricato</translation>
     </message>
@@ -14940,6 +15139,432 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>the Secret %1 gets new values from the castle and the key store</source>
         <translation>il Secret %1 riceve nuovi valori dal castello e dall’archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>Rename machine %1 to %2</source>
+        <comment>undo</comment>
+        <translation>Rinomina la macchina %1 in %2</translation>
+    </message>
+    <message>
+        <source>the workloads repository does not list these Kustomizations of the castle, so the deploy cannot apply them and fails at its end: %1. If Longhorn or Cilium is installed, it keeps running without updates. Add them to the cluster&apos;s folder again, or remove the components from the castle</source>
+        <translation>il repository dei workload non elenca queste Kustomization del castello, quindi il deploy non può applicarle e alla fine fallisce: %1. Se Longhorn o Cilium è installato, resta in esecuzione senza aggiornamenti. Aggiungile di nuovo alla cartella del cluster, o rimuovi i componenti dal castello</translation>
+    </message>
+    <message>
+        <source>Region %1</source>
+        <translation>Regione %1</translation>
+    </message>
+    <message>
+        <source>The volumes of %1 need Longhorn</source>
+        <translation>I volumi di %1 richiedono Longhorn</translation>
+    </message>
+    <message>
+        <source>Add components.longhorn.</source>
+        <translation>Aggiungi components.longhorn.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name of a PVC</source>
+        <translation>“%1” non è un nome valido per un PVC</translation>
+    </message>
+    <message>
+        <source>Use lowercase letters, digits and dashes.</source>
+        <translation>Usa lettere minuscole, cifre e trattini.</translation>
+    </message>
+    <message>
+        <source>A volume cannot be mounted at “%1”</source>
+        <translation>Non si può montare un volume in “%1”</translation>
+    </message>
+    <message>
+        <source>Give each volume its own absolute path, such as /data.</source>
+        <translation>Dai a ogni volume un proprio percorso assoluto, come /data.</translation>
+    </message>
+    <message>
+        <source>The replicas of %1 cannot share the ReadWriteOnce volume “%2”</source>
+        <translation>Le repliche di %1 non possono condividere il volume ReadWriteOnce “%2”</translation>
+    </message>
+    <message>
+        <source>Run one replica, or set accessMode to ReadWriteMany. Kubernetes cannot change the mode of an existing PVC.</source>
+        <translation>Usa una sola replica, o imposta accessMode a ReadWriteMany. Kubernetes non può cambiare la modalità di un PVC esistente.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid name of an environment variable</source>
+        <translation>“%1” non è un nome valido per una variabile d’ambiente</translation>
+    </message>
+    <message>
+        <source>Use letters, digits and underscores, and do not begin with a digit.</source>
+        <translation>Usa lettere, cifre e trattini bassi, e non cominciare con una cifra.</translation>
+    </message>
+    <message>
+        <source>%1 is set in both env and secrets</source>
+        <translation>%1 è impostata sia in env sia in secrets</translation>
+    </message>
+    <message>
+        <source>Remove one of the two.</source>
+        <translation>Rimuovi una delle due.</translation>
+    </message>
+    <message>
+        <source>%1 looks like a secret, and env is stored in Git in plaintext</source>
+        <translation>%1 sembra un segreto, ed env viene salvato in Git in chiaro</translation>
+    </message>
+    <message>
+        <source>Move the variable to secrets, which names a key store entry.</source>
+        <translation>Sposta la variabile in secrets, che indica una voce dell’archivio delle chiavi.</translation>
+    </message>
+    <message>
+        <source>%1 must name a key store entry that begins with “%2”</source>
+        <translation>%1 deve indicare una voce dell’archivio delle chiavi che comincia con “%2”</translation>
+    </message>
+    <message>
+        <source>Write a name such as %1, and store the value with “castello secret set %1”.</source>
+        <translation>Scrivi un nome come %1, e salva il valore con “castello secret set %1”.</translation>
+    </message>
+    <message>
+        <source>The cluster has no age key to decrypt the secrets of %1</source>
+        <translation>Il cluster non ha una chiave age per decifrare i segreti di %1</translation>
+    </message>
+    <message>
+        <source>Run “castello identity cluster FILE”, and write the recipient that it prints as secrets.cluster.</source>
+        <translation>Esegui “castello identity cluster FILE” e scrivi in secrets.cluster il destinatario che stampa.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an amount of CPU</source>
+        <translation>“%1” non è una quantità di CPU</translation>
+    </message>
+    <message>
+        <source>Write millicores, such as 250m.</source>
+        <translation>Scrivi i millicore, per esempio 250m.</translation>
+    </message>
+    <message>
+        <source>The memory limit is below the request of %1</source>
+        <translation>Il limite di memoria è inferiore alla richiesta di %1</translation>
+    </message>
+    <message>
+        <source>Raise the limit, or lower the request.</source>
+        <translation>Alza il limite, o abbassa la richiesta.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a URL path</source>
+        <translation>“%1” non è un percorso URL</translation>
+    </message>
+    <message>
+        <source>Write a path without spaces, such as /healthz.</source>
+        <translation>Scrivi un percorso senza spazi, come /healthz.</translation>
+    </message>
+    <message>
+        <source>Until there is an image, an empty web server runs, which fails the health check of %1</source>
+        <translation>Finché non c’è un’immagine è in esecuzione un server web vuoto, che non supera l’health check di %1</translation>
+    </message>
+    <message>
+        <source>Key store entries such as “%1” are reserved for backups, alerts and applications</source>
+        <translation>Le voci dell’archivio delle chiavi come “%1” sono riservate a backup, avvisi e applicazioni</translation>
+    </message>
+    <message>
+        <source>This e-mail address is an example, which is fine in the lab. Let’s Encrypt refuses it; write your own before a real deploy</source>
+        <translation>Questo indirizzo e-mail è un esempio, e nel laboratorio va bene. Let’s Encrypt lo rifiuta: scrivi il tuo prima di un deploy reale</translation>
+    </message>
+    <message>
+        <source>%1 of %2 keeps its value in Git, because the key store has no “%3”</source>
+        <translation>%1 di %2 mantiene il suo valore in Git, perché l’archivio delle chiavi non contiene “%3”</translation>
+    </message>
+    <message>
+        <source>the application %1 needs a secret, and %2 has no “%3”; %4</source>
+        <translation>l’applicazione %1 richiede un segreto, e %2 non contiene “%3”; %4</translation>
+    </message>
+    <message>
+        <source>the key store entry “%1” is written to Git, encrypted with SOPS, as %2 of %3</source>
+        <translation>la voce “%1” dell’archivio delle chiavi viene scritta in Git, cifrata con SOPS, come %2 di %3</translation>
+    </message>
+    <message>
+        <source>“%1” is reserved for backups, alerts or applications and was not sent to %2; name another entry. If you did not write this castle, do not trust it</source>
+        <translation>“%1” è riservata a backup, avvisi o applicazioni e non è stata inviata a %2; indica un’altra voce. Se non hai scritto tu questo castello, non fidarti</translation>
+    </message>
+    <message>
+        <source>Resize %1</source>
+        <comment>undo</comment>
+        <translation>Ridimensiona %1</translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <comment>undo</comment>
+        <translation>Sposta %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Move %Ln item(s)</source>
+        <comment>undo</comment>
+        <translation>
+            <numerusform>Sposta %Ln elemento</numerusform>
+            <numerusform>Sposta %Ln elementi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>One machine</source>
+        <translation>Una macchina</translation>
+    </message>
+    <message>
+        <source>The smallest cluster</source>
+        <translation>Il cluster più piccolo</translation>
+    </message>
+    <message>
+        <source>Hugo blog</source>
+        <translation>Blog Hugo</translation>
+    </message>
+    <message>
+        <source>Traefik, HTTPS and Flux</source>
+        <translation>Traefik, HTTPS e Flux</translation>
+    </message>
+    <message>
+        <source>Home lab</source>
+        <translation>Home lab</translation>
+    </message>
+    <message>
+        <source>Three hosts, with backups</source>
+        <translation>Tre host, con i backup</translation>
+    </message>
+    <message>
+        <source>Home and AWS</source>
+        <translation>A casa e su AWS</translation>
+    </message>
+    <message>
+        <source>One castle, two targets</source>
+        <translation>Un castello, due destinazioni</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Nota</translation>
+    </message>
+    <message>
+        <source>A text on the diagram. It changes nothing in the cluster.</source>
+        <translation>Un testo sul diagramma. Non cambia nulla nel cluster.</translation>
+    </message>
+    <message>
+        <source>Frame</source>
+        <translation>Cornice</translation>
+    </message>
+    <message>
+        <source>A labelled outline around a part of the diagram. It changes nothing in the cluster.</source>
+        <translation>Un contorno con etichetta attorno a una parte del diagramma. Non cambia nulla nel cluster.</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Traffico</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <comment>lines of the diagram</comment>
+        <translation>Storage</translation>
+    </message>
+    <message>
+        <source>Networks</source>
+        <comment>lines of the diagram</comment>
+        <translation>Reti</translation>
+    </message>
+    <message>
+        <source>%1 vCPU, %2</source>
+        <translation>%1 vCPU, %2</translation>
+    </message>
+    <message>
+        <source>No machines</source>
+        <translation>Nessuna macchina</translation>
+    </message>
+    <message>
+        <source>subnet %1</source>
+        <translation>subnet %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>survives %n zone(s)</source>
+        <translation>
+            <numerusform>tollera %n zona guasta</numerusform>
+            <numerusform>tollera %n zone guaste</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>survives no zone</source>
+        <translation>non tollera guasti di zona</translation>
+    </message>
+    <message numerus="yes">
+        <source>survives %n host(s)</source>
+        <translation>
+            <numerusform>tollera %n host guasto</numerusform>
+            <numerusform>tollera %n host guasti</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>survives no host</source>
+        <translation>non tollera guasti di host</translation>
+    </message>
+    <message>
+        <source>Longhorn disk</source>
+        <translation>Disco Longhorn</translation>
+    </message>
+    <message>
+        <source>belongs on %1</source>
+        <translation>prevista su %1</translation>
+    </message>
+    <message>
+        <source>%1 runs on %2, but the castle places it on %3. A deploy does not migrate VMs.</source>
+        <translation>%1 è in esecuzione su %2, ma il castello la colloca su %3. Un deploy non migra le VM.</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Provider</translation>
+    </message>
+    <message>
+        <source>API open to the internet</source>
+        <translation>API aperta a Internet</translation>
+    </message>
+    <message>
+        <source>API limited to your networks</source>
+        <translation>API limitata alle tue reti</translation>
+    </message>
+    <message>
+        <source>daily, keep %1</source>
+        <translation>ogni giorno, conserva %1</translation>
+    </message>
+    <message>
+        <source>keep %1</source>
+        <translation>conserva %1</translation>
+    </message>
+    <message>
+        <source>arrow to %1</source>
+        <translation>freccia verso %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host name(s)</source>
+        <translation>
+            <numerusform>%n nome host</numerusform>
+            <numerusform>%n nomi host</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation>Visitatori</translation>
+    </message>
+    <message>
+        <source>Ingress controller</source>
+        <translation>Ingress controller</translation>
+    </message>
+    <message>
+        <source>CPU and memory usage</source>
+        <translation>Uso di CPU e memoria</translation>
+    </message>
+    <message>
+        <source>TLS certificates</source>
+        <translation>Certificati TLS</translation>
+    </message>
+    <message>
+        <source>every minute</source>
+        <translation>ogni minuto</translation>
+    </message>
+    <message>
+        <source>Choose “%1” as the target to see the cloud deployment</source>
+        <translation>Scegli “%1” come destinazione per vedere il deploy nel cloud</translation>
+    </message>
+    <message>
+        <source>Follows %1</source>
+        <translation>Segue %1</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Container</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pod(s)</source>
+        <translation>
+            <numerusform>%n pod</numerusform>
+            <numerusform>%n pod</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) of metrics</source>
+        <translation>
+            <numerusform>%n giorno di metriche</numerusform>
+            <numerusform>%n giorni di metriche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Helm chart %1</source>
+        <translation>Chart Helm %1</translation>
+    </message>
+    <message>
+        <source>“%1” has no known format; use a name that ends in .svg, .png or .pdf</source>
+        <translation>“%1” non ha un formato noto; usa un nome che termina in .svg, .png o .pdf</translation>
+    </message>
+    <message>
+        <source>the diagram cannot be written to %1; check that its folder exists and is writable</source>
+        <translation>impossibile scrivere il diagramma in %1; controlla che la cartella esista e sia scrivibile</translation>
+    </message>
+    <message>
+        <source>%L1 %</source>
+        <translation>%L1 %</translation>
+    </message>
+    <message>
+        <source>Remove from the drawing</source>
+        <comment>undo</comment>
+        <translation>Rimuovi dal disegno</translation>
+    </message>
+    <message>
+        <source>Edit text</source>
+        <comment>undo</comment>
+        <translation>Modifica il testo</translation>
+    </message>
+    <message>
+        <source>cluster</source>
+        <translation>cluster</translation>
+    </message>
+    <message>
+        <source>--theme takes “light” or “dark”</source>
+        <translation>--theme accetta “light” o “dark”</translation>
+    </message>
+    <message>
+        <source>the colours of the diagram: light (the default) or dark</source>
+        <translation>i colori del diagramma: light (predefinito) o dark</translation>
+    </message>
+    <message>
+        <source>leave out addresses and the names of hosts and repositories, for publishing</source>
+        <translation>omette gli indirizzi e i nomi di host e repository, per la pubblicazione</translation>
+    </message>
+    <message>
+        <source>draw the castle into the SVG, PNG or PDF file that --out names</source>
+        <translation>disegna il castello nel file SVG, PNG o PDF indicato da --out</translation>
+    </message>
+    <message>
+        <source>name the file to write with --out, for example --out cluster.svg</source>
+        <translation>indica con --out il file da scrivere, per esempio --out cluster.svg</translation>
+    </message>
+    <message>
+        <source>Wrote the diagram of %1 to %2.</source>
+        <translation>Diagramma di %1 scritto in %2.</translation>
+    </message>
+    <message>
+        <source>shown when the run has ended</source>
+        <translation>mostrato al termine dell’esecuzione</translation>
+    </message>
+    <message>
+        <source>Line of %1</source>
+        <translation>Linea di %1</translation>
+    </message>
+    <message>
+        <source>Removing the line removes this setting.</source>
+        <translation>Rimuovere la linea rimuove questa impostazione.</translation>
+    </message>
+    <message>
+        <source>Note or frame</source>
+        <translation>Nota o cornice</translation>
+    </message>
+    <message>
+        <source>It is part of the diagram only. Press F2 on the canvas to edit its text.</source>
+        <translation>Fa parte solo del diagramma. Premi F2 sul canvas per modificarne il testo.</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>su %1</translation>
+    </message>
+    <message>
+        <source>Dia&amp;gram</source>
+        <translation>Dia&amp;gramma</translation>
+    </message>
+    <message>
+        <source>Li&amp;nes</source>
+        <translation>Li&amp;nee</translation>
     </message>
 </context>
 <context>

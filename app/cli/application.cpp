@@ -12,6 +12,7 @@
 #include "model/text/suggestions.h"
 
 #include <QCoreApplication>
+#include <QGuiApplication>
 #include <QTimer>
 
 #include <cerrno>
@@ -30,6 +31,7 @@ const QHash<QString, Command> &commands()
         {u"validate"_s, validate},
         {u"generate"_s, generate},
         {u"export tofu"_s, exportTofuProject},
+        {u"diagram"_s, diagram},
         {u"plan"_s, plan},
         {u"deploy"_s, deploy},
         {u"destroy"_s, destroy},
@@ -125,14 +127,28 @@ std::optional<QString> helpFor(QStringList words)
     return group.isEmpty() ? usageText() : commandList(group);
 }
 
+/// Only the command that draws needs fonts, and it needs no display.
+std::unique_ptr<QCoreApplication> makeApplication(int &argc, char **argv)
+{
+    const std::span words(argv, std::size_t(argc));
+    if (std::ranges::none_of(words, [](std::string_view word) { return word == "diagram"; })) {
+        return std::make_unique<QCoreApplication>(argc, argv);
+    }
+#if !defined(Q_OS_WIN) && !defined(Q_OS_MACOS)
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qunsetenv("QT_QPA_PLATFORMTHEME"); // a desktop's theme would connect to the display
+#endif
+    return std::make_unique<QGuiApplication>(argc, argv);
+}
+
 } // namespace
 
 int runApplication(int argc, char **argv)
 {
     const Utf8Terminal utf8;
     const auto hardened = hardenProcess();
-    QCoreApplication application(argc, argv);
-    prepareApplication(application);
+    const auto application = makeApplication(argc, argv);
+    prepareApplication(*application);
 
     const QStringList words = QCoreApplication::arguments().sliced(1);
     const QStringList ownWords
@@ -161,7 +177,7 @@ int runApplication(int argc, char **argv)
         console.onFailedOutput = [&interrupt] { interrupt.stopQuietly(); };
         interrupt.whenOutputCloses([&console] { console.noteFailedOutput(EPIPE); });
     }
-    QTimer::singleShot(0, &application, [&] {
+    QTimer::singleShot(0, application.get(), [&] {
         runCommand(commands().value(arguments->command), *arguments, &console, interrupt.token());
     });
     return QCoreApplication::exec();

@@ -106,6 +106,11 @@ Result<Arguments> parseArguments(const QStringList &words)
     if (arguments.isForTofu && parser.value(u"for"_s) != u"tofu") {
         return wrongUsage(Text::tr("--for takes “tofu”"), *command);
     }
+    arguments.isDark = parser.value(u"theme"_s) == u"dark";
+    if (parser.isSet(u"theme"_s) && !arguments.isDark && parser.value(u"theme"_s) != u"light") {
+        return wrongUsage(Text::tr("--theme takes “light” or “dark”"), *command);
+    }
+    arguments.hidesAddresses = parser.isSet(u"hide-addresses"_s);
     arguments.isAll = parser.isSet(u"all"_s);
     arguments.follows = parser.isSet(u"follow"_s);
     arguments.isPrevious = parser.isSet(u"previous"_s);

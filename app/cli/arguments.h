@@ -37,6 +37,8 @@ struct Arguments
     bool isForTofu = false; ///< --for tofu
     bool isOffline = false;
     bool isAll = false;
+    bool isDark = false; ///< --theme dark
+    bool hidesAddresses = false;
     bool follows = false;
     bool isPrevious = false;
     std::optional<int> tail; ///< so many of the last; -1 = all

@@ -16,6 +16,7 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> exportTofuProject(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> diagram(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> port(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> moveCastle(
     Arguments arguments, const Console *console, std::stop_token stop);

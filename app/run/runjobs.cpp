@@ -179,9 +179,13 @@ void RunController::Private::look(const std::optional<WorldView> &before)
         engine.start<std::optional<WorldView>>(
             [site, before, token = stop.get_token()] { return lookAround(site, before, token); },
             q,
-            [this, asked = identity](const Result<std::optional<WorldView>> &seen) {
+            [this, castle = site.castle, asked = identity](
+                const Result<std::optional<WorldView>> &seen) {
                 if (asked == identity) {
                     looked(seen);
+                    if (!live->deployed()) {
+                        live->setDeployed(castle);
+                    }
                     Q_EMIT q->looked(seen ? std::nullopt : std::optional(seen.error()));
                 }
                 jobIsOver();
@@ -292,6 +296,10 @@ void RunController::Private::show(const PlanResult &now, const Castle &castle)
 {
     plannedCastle = castle;
     live->setWorld(now.world);
+    if (!live->deployed()
+        || (now.plan.purpose == Plan::Purpose::Deploy && !now.plan.hasChanges())) {
+        live->setDeployed(castle);
+    }
     Plan shown = now.plan;
     for (QString &note : shown.notes) {
         note = suggestedAt(q->providerArgument(), note);
@@ -385,6 +393,9 @@ void RunController::Private::showEnd(
     }
     if (result && result->outcome && result->outcome->isComplete()) {
         keepSnapshot(plan.purpose, site);
+        if (isShown) {
+            live->setDeployed(site.castle);
+        }
     }
     reported = identityOf(site.castle, site.place);
     lookForUnfinishedRun();

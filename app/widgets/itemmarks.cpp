@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/itemmarks.h"
 
-#include "qml/canvas/painting/canvaslook.h"
-#include "qml/canvas/painting/marks.h"
+#include "qml/diagram/canvaslook.h"
+#include "qml/diagram/drawing/marks.h"
 #include "qml/theme/theme.h"
 
 #include <QPainter>
@@ -68,6 +68,8 @@ QColor toneColor(CanvasLook::Tone tone)
         return palette.warning;
     case CanvasLook::Tone::Error:
         return palette.error;
+    case CanvasLook::Tone::Pending:
+        return palette.pending;
     }
     return {};
 }

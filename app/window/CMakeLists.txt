@@ -9,6 +9,7 @@ target_sources(castello_window PRIVATE
     commandpalette/fuzzymatch.cpp
     commands/accesscommands.cpp
     commands/canvascommands.cpp
+    commands/diagramcommands.cpp
     commands/drawingcommands.cpp
     commands/drillcommands.cpp
     commands/filecommands.cpp

@@ -32,15 +32,18 @@ void DockFolding::setFolded(bool isFolded)
     if (docks.isEmpty() || isFolded == this->isFolded()) {
         return;
     }
-    // A group's size counts its tabs.
-    const int tabs = docks.first()->y() - m_window->centralWidget()->geometry().bottom();
     if (isFolded) {
-        m_openHeight = docks.first()->height() + tabs;
+        m_openHeight = docks.first()->height();
     }
     const int usual = std::clamp(m_window->height() * 2 / 5, 190, 300);
-    m_window->resizeDocks(
-        {docks.first()}, {isFolded ? 1 : std::max(m_openHeight, usual)}, Qt::Vertical);
+    const int wanted = isFolded ? 1 : m_openHeight > 0 ? m_openHeight : usual;
+    m_window->resizeDocks({docks.first()}, {wanted}, Qt::Vertical);
     m_window->layout()->activate();
+    if (!isFolded && m_openHeight > 0) { // the size that is asked for includes the tabs
+        m_window->resizeDocks(
+            {docks.first()}, {2 * wanted - docks.first()->height()}, Qt::Vertical);
+        m_window->layout()->activate();
+    }
     const QWidget *focus = m_window->window()->focusWidget();
     if (isFolded && focus != nullptr && m_window->isAncestorOf(focus) && !isInSight(focus)) {
         m_window->centralWidget()->setFocus();

@@ -12,6 +12,7 @@
 #include "app/window/commandpalette/findables.h"
 #include "app/window/commands/accesscommands.h"
 #include "app/window/commands/canvascommands.h"
+#include "app/window/commands/diagramcommands.h"
 #include "app/window/commands/drawingcommands.h"
 #include "app/window/commands/drillcommands.h"
 #include "app/window/commands/filecommands.h"
@@ -36,6 +37,7 @@
 #include "app/window/welcome/welcomepage.h"
 #include "app/window/workbench.h"
 #include "model/providers/providerkind.h"
+#include "qml/canvas/models/examples.h"
 
 #include <QCloseEvent>
 #include <QFileInfo>
@@ -205,6 +207,7 @@ void MainWindow::makeShell()
     m_messages->setParent(center); // and in no layout: it moves nothing
     m_messages->floatOver(m_workbench->canvas(), kZoomBarWidth);
     new CanvasCommands(&m_workspace, m_workbench->canvas(), &m_actions);
+    new DiagramCommands(m_workbench->canvas()->viewModel(), &m_actions, m_messages, m_workbench);
     new DrawingCommands(&m_workspace, &m_actions, m_workbench->canvas()->viewModel(), this);
     // Children of a widget, so that they end before the workspace does.
     const auto *access = new AccessCommands(&m_workspace, &m_actions, m_messages, m_workbench);
@@ -247,9 +250,9 @@ void MainWindow::connectParts()
     connect(m_files, &FileCommands::opened, this, &MainWindow::offerToResume);
     connect(m_files, &FileCommands::sampleOpened, this, &MainWindow::offerToRehearse);
     connect(m_workbench->canvas()->viewModel(),
-        &CanvasViewModel::sampleWanted,
-        m_actions.action(u"file.newFromSample"_s),
-        &QAction::trigger);
+        &CanvasViewModel::exampleWanted,
+        m_files,
+        [this](const QString &name) { m_files->openAsking(exampleFile(name)); });
     connect(m_workbench,
         &Workbench::connectWanted,
         m_actions.action(u"castle.connect"_s),
@@ -313,7 +316,7 @@ void MainWindow::begin(const QString &file)
         showWelcome();
         m_files->openAsking(file);
     } else if (!openLast()) {
-        m_settings.isFirstStart() ? openSample() : showWelcome();
+        m_settings.isFirstStart() ? m_files->openAsking(exampleFile(kFirstExample)) : showWelcome();
     }
     m_guard->offerRecovery(file);
     connect(m_files, &FileCommands::opened, m_guard, [this] {
@@ -512,7 +515,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
     // What is asked is answered later: the window closes then.
     event->ignore();
     const auto closeWhenSafe = [this] {
-        m_files->whenSafe([this] {
+        m_files->whenSaved([this] {
             m_mayClose = true;
             QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
         });

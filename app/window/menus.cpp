@@ -5,6 +5,7 @@
 #include "app/providers/providerui.h"
 #include "app/window/actionregistry.h"
 #include "app/window/commands/canvascommands.h"
+#include "app/window/commands/diagramcommands.h"
 #include "app/window/commands/filecommands.h"
 #include "app/window/commands/panelcommands.h"
 #include "app/window/commands/themecommands.h"
@@ -75,17 +76,13 @@ void makeMenus(QMenuBar *bar,
     QObject::connect(file, &QMenu::aboutToShow, recent, [recent, &settings] {
         recent->setEnabled(!settings.recentFiles().isEmpty());
     });
+    fill(file, actions, {kSeparator, u"file.save"_s, u"file.saveAs"_s, u"file.exportTofu"_s});
+    fill(file->addMenu(Text::tr("Dia&gram")),
+        actions,
+        {u"diagram.export"_s, u"diagram.copy"_s, kSeparator, u"diagram.hideAddresses"_s});
     fill(file,
         actions,
-        {kSeparator,
-            u"file.save"_s,
-            u"file.saveAs"_s,
-            u"file.exportTofu"_s,
-            kSeparator,
-            u"file.settings"_s,
-            kSeparator,
-            u"file.close"_s,
-            u"file.quit"_s});
+        {kSeparator, u"file.settings"_s, kSeparator, u"file.close"_s, u"file.quit"_s});
     fill(bar->addMenu(Text::tr("&Edit")),
         actions,
         QStringList {u"edit.undo"_s, u"edit.redo"_s, kSeparator} + CanvasCommands::ids());
@@ -115,6 +112,7 @@ void makeMenus(QMenuBar *bar,
             u"view.fit"_s,
             u"view.actualSize"_s,
             kSeparator});
+    fill(view->addMenu(Text::tr("Li&nes")), actions, DiagramCommands::flowIds());
     fill(view->addMenu(Text::tr("&Theme")), actions, ThemeCommands::ids());
     fill(view, actions, {u"view.fold"_s, u"view.resetLayout"_s, u"view.fullScreen"_s});
     QMenu *castle = bar->addMenu(Text::tr("&Castle"));

@@ -166,7 +166,10 @@ void Workbench::connectPalette(PalettePanel *palette)
 
 void Workbench::connectOutline(OutlinePanel *outline)
 {
-    connect(outline, &OutlinePanel::editRequested, m_canvas, &CanvasView::renameWanted);
+    connect(outline, &OutlinePanel::editRequested, this, [this] {
+        reveal(u"inspector"_s);
+        panel<InspectorPanel>(u"inspector"_s)->editName();
+    });
 }
 
 QList<QAction *> Workbench::subjectCommands() const
@@ -216,10 +219,6 @@ void Workbench::leadToInspector()
     connect(m_canvas, &CanvasView::inspectorWanted, this, [this] {
         reveal(u"inspector"_s);
         panel<InspectorPanel>(u"inspector"_s)->editFirst();
-    });
-    connect(m_canvas, &CanvasView::renameWanted, this, [this] {
-        reveal(u"inspector"_s);
-        panel<InspectorPanel>(u"inspector"_s)->editName();
     });
 }
 

@@ -23,6 +23,7 @@ target_sources(castello_engine PRIVATE
     files/sitesecrets.cpp
     files/tofu.cpp
     flux/alerts.cpp
+    flux/appsecrets.cpp
     flux/certificates.cpp
     flux/examination.cpp
     flux/fluxcomparison.cpp

@@ -70,7 +70,8 @@ Async<FoundLogin> findLogin(std::shared_ptr<KeyStore> keys, QString entry, QUrl 
 {
     if (isReservedEntry(entry)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is reserved for backups or alerts and was not sent to %2; name another "
+            Text::tr("“%1” is reserved for backups, alerts or applications and was not sent to %2; "
+                     "name another "
                      "entry. If you did not write this castle, do not trust it")
                 .arg(entry, url.host()));
     }

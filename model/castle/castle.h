@@ -239,12 +239,18 @@ enum class AlertProvider { Discord, Slack, MsTeams, GoogleChat, Rocket, Generic 
 /// Entries with such an address begin so: a castle can put no other secret into its cluster.
 inline constexpr QLatin1StringView kAlertsEntryPrefix {"alerts"};
 
-/// Whether a key store entry of this name holds the keys of a bucket or the address of a webhook,
-/// which must not be offered as any other login. Key stores may ignore case.
+/// Prefix of the key store entries that applications may read. It keeps a castle file from copying
+/// any other secret, such as an API token, into its repository.
+inline constexpr QLatin1StringView kAppEntryPrefix {"env-"};
+
+/// Whether a key store entry of this name holds the keys of a bucket, the address of a webhook or
+/// the secret of an application, which must not be offered as any other login. Key stores may
+/// ignore case.
 [[nodiscard]] inline bool isReservedEntry(const QString &name)
 {
     return name.startsWith(kBackupsEntryPrefix, Qt::CaseInsensitive)
-        || name.startsWith(kAlertsEntryPrefix, Qt::CaseInsensitive);
+        || name.startsWith(kAlertsEntryPrefix, Qt::CaseInsensitive)
+        || name.startsWith(kAppEntryPrefix, Qt::CaseInsensitive);
 }
 
 /// Where Flux reports what fails.
@@ -286,6 +292,26 @@ struct Components
     friend bool operator==(const Components &, const Components &) = default;
 };
 
+enum class AccessMode { ReadWriteOnce, ReadWriteMany };
+
+/// A Longhorn PVC of an application.
+struct AppVolume
+{
+    Mebibytes size;
+    QString mountPath;
+    AccessMode accessMode = AccessMode::ReadWriteOnce;
+    friend bool operator==(const AppVolume &, const AppVolume &) = default;
+};
+
+/// The requests and the limit of each pod.
+struct AppResources
+{
+    QString cpu = QStringLiteral("10m"); ///< a Kubernetes quantity
+    Mebibytes memory {32};
+    std::optional<Mebibytes> memoryLimit {};
+    friend bool operator==(const AppResources &, const AppResources &) = default;
+};
+
 /// Something of a person's own that runs on the cluster: a blog, a shop.
 struct App
 {
@@ -296,6 +322,11 @@ struct App
     /// A branch of the repository that the image is made from: its newest image runs, of those that
     /// are tagged `BRANCH-COMMIT-SECONDS`. Empty = `image` and no other.
     QString follow {};
+    QMap<QString, AppVolume> volumes {}; ///< by PVC name
+    QMap<QString, QString> env {};
+    QMap<QString, QString> secrets {}; ///< environment variable → key store entry
+    AppResources resources {};
+    QString healthPath {}; ///< of the readiness probe; empty = it only opens the port
     friend bool operator==(const App &, const App &) = default;
 };
 

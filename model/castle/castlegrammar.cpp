@@ -50,6 +50,12 @@ inline constexpr auto kNames<AlertProvider> = std::to_array<Name<AlertProvider>>
     {u"generic", AlertProvider::Generic},
 });
 
+template <>
+inline constexpr auto kNames<AccessMode> = std::to_array<Name<AccessMode>>({
+    {u"ReadWriteOnce", AccessMode::ReadWriteOnce},
+    {u"ReadWriteMany", AccessMode::ReadWriteMany},
+});
+
 // Sections, from the inside out.
 
 template <>
@@ -302,12 +308,31 @@ inline constexpr auto kFields<Components> = std::to_array<Field<Components>>({
 });
 
 template <>
+inline constexpr auto kFields<AppVolume> = std::to_array<Field<AppVolume>>({
+    required<&AppVolume::size>(u"size"),
+    required<&AppVolume::mountPath>(u"mountPath"),
+    optional<&AppVolume::accessMode>(u"accessMode"),
+});
+
+template <>
+inline constexpr auto kFields<AppResources> = std::to_array<Field<AppResources>>({
+    optional<&AppResources::cpu>(u"cpu"),
+    optional<&AppResources::memory>(u"memory"),
+    optional<&AppResources::memoryLimit>(u"memoryLimit"),
+});
+
+template <>
 inline constexpr auto kFields<App> = std::to_array<Field<App>>({
     required<&App::image>(u"image"),
     optional<&App::host>(u"host"),
     stated<&App::port>(u"port", Between<1, 65535>()),
     stated<&App::replicas>(u"replicas", Between<1, 100>()),
     optional<&App::follow>(u"follow"),
+    optional<&App::healthPath>(u"healthPath"),
+    optional<&App::env>(u"env", AsTexts()),
+    optional<&App::secrets>(u"secrets", AsTexts()),
+    optional<&App::volumes>(u"volumes"),
+    optional<&App::resources>(u"resources"),
 });
 
 /// A chart's values, which only the chart understands.

@@ -3,6 +3,7 @@
 target_sources(castello_model PRIVATE
     allfixes.cpp
     castledocument.cpp
+    clipboard.cpp
     documentedit.cpp
     editplaces.cpp
     fieldchange.cpp

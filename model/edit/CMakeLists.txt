@@ -9,6 +9,7 @@ target_sources(castello_model PRIVATE
     counting.cpp
     freeplaces.cpp
     itempath.cpp
+    links.cpp
     castlewriter.cpp
     newcastle.cpp
     operators.cpp

@@ -45,8 +45,7 @@ Result<AddedService> addCloudAt(Castle &castle, const QString &target)
     const ProviderKind *kind = *std::ranges::find_if(
         kinds, [](const ProviderKind *it) { return it->porting != nullptr; });
     castle.providers.insert(key, kind->porting->usualSettings());
-    return AddedService {
-        GestureText::tr("Add %1").arg(kind->title), hostPath({key, kind->usualHost})};
+    return AddedService {GestureText::tr("Add %1").arg(kind->title), providerPath(key)};
 }
 
 Result<AddedService> addNetworkAt(Castle &castle, const QString &target)
@@ -64,10 +63,10 @@ Result<AddedService> addNetworkAt(Castle &castle, const QString &target)
     return AddedService {GestureText::tr("Add network %1").arg(key), networkPath(key)};
 }
 
-/// Where new machines go: where they were dropped, else where there is only one choice.
+/// Where new machines go: where they were dropped, else onto all hosts and into the main network.
 struct Destination
 {
-    std::optional<HostRef> host;
+    QList<HostRef> hosts;
     QString network;
 };
 
@@ -78,7 +77,7 @@ Result<Destination> destinationOf(const Castle &castle, const QString &target)
     case ItemKind::Castle:
         break;
     case ItemKind::Host:
-        destination.host = hostAt(target);
+        destination.hosts = {*hostAt(target)};
         break;
     case ItemKind::Network:
         destination.network = keyOf(target);
@@ -87,12 +86,11 @@ Result<Destination> destinationOf(const Castle &castle, const QString &target)
         return failure(ErrorCode::InvalidInput,
             GestureText::tr("Machines go onto a host, a network or the background"));
     }
-    const QList<HostRef> hosts = castleAt(castle).hosts();
-    if (!destination.host && hosts.size() == 1) {
-        destination.host = hosts.first();
+    if (destination.hosts.isEmpty()) {
+        destination.hosts = castleAt(castle).hosts();
     }
-    if (destination.network.isEmpty() && castle.networks.size() == 1) {
-        destination.network = castle.networks.firstKey();
+    if (destination.network.isEmpty()) {
+        destination.network = mainNetwork(castle);
     }
     return destination;
 }
@@ -113,8 +111,9 @@ Result<AddedService> addMachines(Castle &castle, MachineRole role, const QString
         return std::unexpected(destination.error());
     }
     Group &group = *groupAt(castle, addGroup(castle, role));
-    if (destination->host) {
-        place(castle, group, *destination->host);
+    if (!destination->hosts.isEmpty()) {
+        group.hosts = destination->hosts;
+        connectProviders(castle, group);
     }
     if (!destination->network.isEmpty()) {
         if (auto connected = connect(castle, group, destination->network); !connected) {
@@ -140,6 +139,10 @@ Result<AddedService> add(Castle &castle, PaletteKind kind, const QString &target
         return addCloudAt(castle, target);
     case PaletteKind::Network:
         return addNetworkAt(castle, target);
+    case PaletteKind::Note:
+        return AddedService {GestureText::tr("Add a note"), {}};
+    case PaletteKind::Frame:
+        return AddedService {GestureText::tr("Add a frame"), {}};
     default:
         return addService(castle, kind, target);
     }
@@ -204,19 +207,13 @@ Result<AddedService> duplicateApp(Castle &castle, const QString &original)
     return AddedService {GestureText::tr("Duplicate %1").arg(original), appPath(name)};
 }
 
-/// In a namespace of its own.
 Result<AddedService> duplicateChart(Castle &castle, const QString &original)
 {
     if (!castle.charts.contains(original)) {
         return onlyOne();
     }
     const QString name = freeName(original, castle.charts.keys());
-    HelmChart chart = castle.charts.value(original);
-    chart.space.clear();
-    if (chart.chart.isEmpty() && !chart.repository.startsWith(u"oci://")) {
-        chart.chart = original;
-    }
-    castle.charts.insert(name, chart);
+    castle.charts.insert(name, copyOfChart(castle.charts.value(original), original));
     return AddedService {GestureText::tr("Duplicate %1").arg(original), chartPath(name)};
 }
 
@@ -316,6 +313,15 @@ Result<Additions> duplicateItems(const Castle &castle, const QStringList &paths)
         castle,
         after);
     return made;
+}
+
+HelmChart copyOfChart(HelmChart chart, const QString &key)
+{
+    chart.space.clear();
+    if (chart.chart.isEmpty() && !chart.repository.startsWith(u"oci://")) {
+        chart.chart = key;
+    }
+    return chart;
 }
 
 Group *groupOfItem(Castle &castle, const QString &item)

@@ -75,12 +75,26 @@ HostRef addHost(Castle &castle, const QString &provider)
     return {key, names.last()};
 }
 
+QString mainNetwork(const Castle &castle)
+{
+    QStringList candidates = castle.networks.keys();
+    if (candidates.size() > 1) {
+        candidates.removeIf(
+            [&castle](const QString &key) { return !castle.networks[key].gateway; });
+    }
+    return candidates.size() == 1 ? candidates.first() : QString();
+}
+
 QString addNetwork(Castle &castle)
 {
     Network network;
     network.cidr = freeNetwork(castle);
-    network.gateway = network.cidr.network().advanced(1);
-    network.dns = {*network.gateway};
+    // A machine can have only one default gateway.
+    if (std::ranges::none_of(
+            castle.networks, [](const Network &it) { return it.gateway.has_value(); })) {
+        network.gateway = network.cidr.network().advanced(1);
+        network.dns = {*network.gateway};
+    }
     const QString key = freeName(u"lan"_s, castle.networks.keys());
     castle.networks.insert(key, network);
     return key;

@@ -26,6 +26,8 @@ inline constexpr QLatin1StringView kFirstImage("docker.io/nginxinc/nginx-unprivi
 /// A host with the next free name, at the provider or, when that is empty, the first one; a
 /// provider comes with it when there is none.
 HostRef addHost(Castle &castle, const QString &provider = {});
+/// The only network, or the only one with a gateway; empty if there is no such network.
+[[nodiscard]] QString mainNetwork(const Castle &castle);
 /// Returns the key of a network with the next free name and addresses.
 QString addNetwork(Castle &castle);
 /// Returns the key of a group of usual size that is nowhere yet.

@@ -25,6 +25,9 @@ struct AddedService
 [[nodiscard]] Result<AddedService> addService(
     Castle &castle, PaletteKind kind, const QString &target);
 
+/// The chart at `key` as it is installed under another key, in a namespace of its own.
+[[nodiscard]] HelmChart copyOfChart(HelmChart chart, const QString &key);
+
 /// The group of an item that is a group or a machine; null otherwise.
 [[nodiscard]] Group *groupOfItem(Castle &castle, const QString &item);
 

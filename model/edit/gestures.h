@@ -33,6 +33,8 @@ enum class PaletteKind {
     Alerts,
     Backups,
     Cloud,
+    Note, ///< this and the next are part of the drawing only, and change no castle
+    Frame,
 };
 
 /// A change that brings a new item, and where that will be found.
@@ -45,7 +47,7 @@ struct Addition
 /// Adds an item with the next free name, addresses and ids; what it needs and is not there yet (a
 /// provider for a host, a version for Flux) comes with it. `target` is the item that it was dropped
 /// on: machines dropped on a host are placed there, dropped on a network are connected to it; empty
-/// = the background. With exactly one host or network in the castle, machines take it unasked; a
+/// = the background. Otherwise machines are spread over all hosts and join the main network; a
 /// new network, and the first host, take those that have none. Errors: Conflict (there can be only
 /// one, and it is there), InvalidInput (does not go there).
 [[nodiscard]] Result<Addition> addFromPalette(
@@ -71,8 +73,9 @@ struct Addition
 [[nodiscard]] Result<DocumentChange> setGroupCount(
     const Castle &castle, const QString &group, int count);
 
-/// Takes items out, with what referred to them. A machine in the middle of a group becomes
-/// `absent`, the last one lowers the count. Errors: InvalidInput (the castle itself cannot go).
+/// Takes items and lines (links.h) out, with what referred to them. A machine in the middle of a
+/// group becomes `absent`, the last one lowers the count. Errors: InvalidInput (the castle itself
+/// cannot go).
 [[nodiscard]] Result<DocumentChange> removeItems(const Castle &castle, const QStringList &paths);
 
 /// A second group like this one (with free addresses and ids), a second host, network.

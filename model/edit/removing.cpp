@@ -3,6 +3,7 @@
 #include "model/edit/alterations.h"
 #include "model/edit/castlechange.h"
 #include "model/edit/gestureparts.h"
+#include "model/edit/links.h"
 #include "model/providers/providerkind.h"
 
 #include <algorithm>
@@ -213,6 +214,10 @@ Result<DocumentChange> removeItems(const Castle &castle, const QStringList &path
 {
     Castle after = castle;
     for (const QString &path : paths) {
+        if (linkKindAt(path)) {
+            removeLink(after, path);
+            continue;
+        }
         const ItemKind kind = itemKindAt(path).value_or(ItemKind::Castle);
         if (kind == ItemKind::Castle) {
             return failure(ErrorCode::InvalidInput,
@@ -228,9 +233,11 @@ Result<DocumentChange> removeItems(const Castle &castle, const QStringList &path
         }
     }
     keepOtherHosts(castle, after, paths);
-    const QString name = paths.size() == 1
-        ? GestureText::tr("Remove %1").arg(nameOfItem(paths.first()))
-        : GestureText::tr("Remove %n item(s)", nullptr, int(paths.size()));
+    const QString name = paths.size() != 1
+        ? GestureText::tr("Remove %n item(s)", nullptr, int(paths.size()))
+        : linkKindAt(paths.first())
+        ? GestureText::tr("Remove a line of %1").arg(keyOf(paths.first()))
+        : GestureText::tr("Remove %1").arg(nameOfItem(paths.first()));
     return changeBetween(name, castle, after);
 }
 

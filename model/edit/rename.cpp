@@ -148,6 +148,18 @@ Result<Addition> renameChart(const Castle &castle, const QString &key, const QSt
         {Text::tr("Rename chart %1 to %2", "undo").arg(key, name), edits}, chartPath(name)};
 }
 
+/// The machine keeps its key and gets another host name.
+Result<Addition> renameMachine(const Castle &castle, const QString &path, const QString &name)
+{
+    const auto holder = placeNamed(castle, name);
+    if (holder && (holder->group->key != keyOf(path) || holder->ordinal != ordinalAt(path))) {
+        return taken(name);
+    }
+    return Addition {{Text::tr("Rename machine %1 to %2", "undo").arg(itemName(path), name),
+                         {{childYamlPath(path, u"hostname"_s), yamlName(name)}}},
+        path};
+}
+
 Result<Addition> renameProvider(const Castle &castle, const QString &key, const QString &name)
 {
     if (castle.providers.contains(name)) {
@@ -200,6 +212,9 @@ Result<Addition> renameItem(const Castle &castle, const QString &path, const QSt
     }
     if (isHost) {
         return renameHost(castle, *hostAt(path), name);
+    }
+    if (kind == ItemKind::Machine && castle.findGroup(keyOf(path))) {
+        return renameMachine(castle, path, name);
     }
     if (kind == ItemKind::Group && castle.findGroup(key)) {
         return renameGroup(castle, key, name);

@@ -39,6 +39,16 @@ struct PortReport
     [[nodiscard]] bool isRefused() const;
 };
 
+/// What a diagram shows of a cloud deployment. All texts are translated.
+struct CloudTopology
+{
+    QString region {}; ///< “Region eu-central-1”
+    QString network {}; ///< what its network is called: “VPC”
+    QMap<QString, QString> subnets {}; ///< CIDR by host
+    QString balancer {}; ///< “Network Load Balancer”
+    bool isApiPublic = false; ///< whether the balancer accepts API requests from any address
+};
+
 /// ProviderKind::porting
 struct Porting
 {
@@ -49,6 +59,7 @@ struct Porting
     void (*adapt)(Castle &replica);
     /// Rows and cost of what is its own affair.
     PortReport (*report)(const Castle &origin, const Castle &replica);
+    CloudTopology (*topology)(const Castle &replica);
 };
 
 /// Keys of the providers that are clouds.

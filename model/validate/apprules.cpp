@@ -71,6 +71,13 @@ void checkFollow(const Castle &castle, const QString &app, Findings &findings)
                      "port %1 only")
                 .arg(App().port),
             Text::tr("Give the image the version that is to run first."));
+    } else if (wanted.healthPath.size() > 1 && !isPinned(wanted.image)) {
+        findings.error("app-follow",
+            {u"apps"_s, app, u"image"_s},
+            Text::tr("Until there is an image, an empty web server runs, which fails the health "
+                     "check of %1")
+                .arg(wanted.healthPath),
+            Text::tr("Give the image the version that is to run first."));
     }
 }
 

@@ -39,7 +39,7 @@ const std::array<Pattern, 7> &patterns()
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a secret"),
             QRegularExpression(
                 QStringLiteral(
-                    R"((?:^|[\s{,"'])(?:password|passwd|passphrase|token|api[_-]?token|token[_-]?secret|secret|private[_-]?key|api[_-]?key)["']?\s*:[ \t]+["']?[^\s#"'{\[])"),
+                    R"((?:^|[\s{,"'])(?:password|passwd|passphrase|token|api[_-]?token|token[_-]?secret|secret|private[_-]?key|api[_-]?key)["']?\s*:[ \t]+["']?(?!env-[a-z0-9-]+(?:[\s,}"']|$))[^\s#"'{\[])"),
                 CaseInsensitiveOption)},
     }};
     return list;

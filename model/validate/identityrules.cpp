@@ -48,7 +48,8 @@ void checkEntryName(const QString &entry, const QStringList &path, Findings &fin
     if (isReservedEntry(entry)) {
         findings.error("credentials-reserved",
             path,
-            Text::tr("Key store entries such as “%1” are reserved for backups and alerts")
+            Text::tr(
+                "Key store entries such as “%1” are reserved for backups, alerts and applications")
                 .arg(entry),
             Text::tr("Store the token under another name. If you did not write this castle, do not "
                      "trust it."));
@@ -273,9 +274,10 @@ void checkEmail(const Castle &castle, Findings &findings)
             Text::tr("“%1” is not an e-mail address").arg(certManager->email),
             Text::tr("Write the one at which Let’s Encrypt reaches you."));
     } else if (certManager->email == kExampleEmail) {
-        findings.error("certificate-email",
+        findings.warning("certificate-email",
             path,
-            Text::tr("This e-mail address is an example, which the issuer refuses; write yours"));
+            Text::tr("This e-mail address is an example, which is fine in the lab. Let’s Encrypt "
+                     "refuses it; write your own before a real deploy"));
     }
 }
 

@@ -93,6 +93,7 @@ void checkOffline(const Castle &castle, Findings &findings);
 // apprules.cpp
 void checkIngress(const Castle &castle, Findings &findings);
 void checkApps(const Castle &castle, Findings &findings);
+void checkAppData(const Castle &castle, Findings &findings); // appdatarules.cpp
 void checkGateway(const Castle &castle, Findings &findings);
 /// Whether Kubernetes, Flux or a component lives there.
 [[nodiscard]] bool isTakenNamespace(const Castle &castle, const QString &name);

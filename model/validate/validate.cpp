@@ -103,6 +103,7 @@ constexpr std::array kRules {
     checkOffline,
     checkIngress,
     checkApps,
+    checkAppData,
     checkGateway,
     checkCharts,
     checkObservability,

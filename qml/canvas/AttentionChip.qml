@@ -11,7 +11,7 @@ ClickArea {
 
     required property int count
 
-    height: 30
+    height: 32
     objectName: "attention"
     tip: qsTr("%n need(s) attention", "", count)
     visible: count > 0
@@ -22,6 +22,7 @@ ClickArea {
         border.color: root.activeFocus ? Theme.text : Theme.error
         border.width: 2
         color: Theme.removed
+        radius: height / 2
     }
 
     CanvasTitle {

@@ -11,7 +11,6 @@ Item {
 
     required property CanvasViewModel canvas
     readonly property CanvasViewport viewport: canvas.viewport
-    readonly property bool usesGeometry: GraphicsInfo.api !== GraphicsInfo.Software && GraphicsInfo.api !== GraphicsInfo.Unknown
 
     clip: true
     focus: true
@@ -37,9 +36,9 @@ Item {
         value: Qt.size(root.width, root.height)
     }
 
-    Backdrop {
+    ScenePicture {
         anchors.fill: parent
-        viewport: root.viewport
+        canvas: root.canvas
     }
 
     CanvasMouse {
@@ -49,29 +48,8 @@ Item {
         canvas: root.canvas
     }
 
-    Loader {
-        active: !root.usesGeometry
-        anchors.fill: parent
-
-        sourceComponent: PaintedEdges {
-            canvas: root.canvas
-            objectName: "paintedEdges"
-        }
-    }
-
     CanvasWorld {
         canvas: root.canvas
-        usesGeometry: root.usesGeometry
-    }
-
-    Loader {
-        active: !root.viewport.isDetailed
-        anchors.fill: parent
-
-        sourceComponent: FarView {
-            canvas: root.canvas
-            objectName: "farView"
-        }
     }
 
     Guides {
@@ -86,21 +64,33 @@ Item {
 
     EmptyState {
         anchors.centerIn: parent
+        examples: root.canvas.examples
         isReadable: root.canvas.isReadable
         providerTitle: root.canvas.providerTitle
         visible: root.canvas.isEmpty
-        width: Math.min(420, parent.width - 48)
+        width: Math.min(820, parent.width - 48)
 
         onProblemsWanted: root.canvas.problemsWanted()
         onProviderWanted: root.canvas.providerWanted()
-        onSampleWanted: root.canvas.sampleWanted()
+        onExampleWanted: name => root.canvas.exampleWanted(name)
         onSmallClusterWanted: root.canvas.addSmallCluster()
     }
 
-    Row {
+    Flow {
         spacing: Theme.gap
+        visible: !root.canvas.isEmpty
+        width: root.width - 2 * Theme.wideGap
         x: Theme.wideGap
         y: Theme.wideGap
+
+        FlowSwitches {
+            canvas: root.canvas
+        }
+
+        PendingChip {
+            summary: root.canvas.pendingSummary
+            widest: parent.width
+        }
 
         AttentionChip {
             count: root.canvas.attentionCount

@@ -4,9 +4,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 
-/// What all items of the canvas have: their place, name and state for people and for screen
-/// readers. Every property here is paid for by every card in view: what only some items have stands
-/// in their own files.
+/// An item of the diagram as screen readers see it. It draws nothing.
 Item {
     id: root
 
@@ -16,21 +14,12 @@ Item {
     required property string title
     required property string spokenName
     required property string spokenText
-    required property int mark
-    required property int tone
-    required property bool dashed
-    required property int problem
+    required property int count
+    required property rect counterArea
     required property bool selected
     required property bool current
 
     required property CanvasViewModel canvas
-    /// Whether there is room for texts.
-    readonly property bool detailed: canvas.viewport.isDetailed
-    readonly property int inkScale: canvas.viewport.inkScale
-    readonly property real hairline: canvas.viewport.hairline
-    readonly property bool troubled: mark >= CanvasLook.Mark.Square
-    /// Whether the item tells a state at all.
-    property bool hasState: mark !== CanvasLook.Mark.None
 
     height: area.height
     objectName: "canvasItem." + key
@@ -46,4 +35,19 @@ Item {
     Accessible.selectable: path !== ""
     Accessible.selected: selected
     Accessible.onPressAction: canvas.click(key, Qt.NoModifier)
+
+    Loader {
+        active: root.count >= 0
+        height: root.counterArea.height
+        width: root.counterArea.width
+        x: root.counterArea.x - root.area.x
+        y: root.counterArea.y - root.area.y
+
+        sourceComponent: CountStepper {
+            count: root.count
+            groupName: root.title
+
+            onStepped: step => root.canvas.stepGroup(root.key, step)
+        }
+    }
 }

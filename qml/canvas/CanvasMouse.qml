@@ -19,22 +19,8 @@ Item {
 
         property point pressedAt
         property point lastAt
-        property string pressedKey
-        /// Of the machine or group whose connector the button was pressed on.
-        property string connectorKey
         property bool isPanning: false
         property bool isMoved: false
-
-        /// What a movement means depends on where it began.
-        function begin(modifiers: int) {
-            const isConnecting = connectorKey !== "" || modifiers & Qt.ShiftModifier;
-            if (isConnecting && root.canvas.gestures.beginConnecting(connectorKey || pressedKey))
-                return;
-            if (pressedKey === "")
-                root.canvas.rubberBand.begin(root.viewport.toScene(pressedAt), modifiers);
-            else if (!root.canvas.beginDrag(pressedKey))
-                root.canvas.gestures.beginPlacing(pressedKey);
-        }
 
         acceptedButtons: Qt.LeftButton | Qt.MiddleButton
         anchors.fill: parent
@@ -46,8 +32,6 @@ Item {
             lastAt = at;
             isMoved = false;
             isPanning = event.button === Qt.MiddleButton || root.isSpaceHeld;
-            pressedKey = isPanning ? "" : root.canvas.itemAt(root.viewport.toScene(at));
-            connectorKey = isPanning ? "" : root.canvas.connectorAt(root.viewport.toScene(at));
         }
         onPositionChanged: event => {
             const at = Qt.point(event.x, event.y);
@@ -57,7 +41,7 @@ Item {
                 const distance = Qt.point(at.x - pressedAt.x, at.y - pressedAt.y);
                 if (!isMoved && Math.abs(distance.x) + Math.abs(distance.y) >= Application.styleHints.startDragDistance) {
                     isMoved = true;
-                    begin(event.modifiers);
+                    root.canvas.beginGestureAt(root.viewport.toScene(pressedAt), event.modifiers);
                 }
                 root.canvas.gestures.moveTo(root.viewport.toScene(at));
                 root.canvas.rubberBand.moveTo(root.viewport.toScene(at));
@@ -74,8 +58,13 @@ Item {
             else if (root.canvas.rubberBand.isActive)
                 root.canvas.rubberBand.finish();
             else if (!isMoved && !isPanning)
-                root.canvas.click(pressedKey, event.modifiers);
+                root.canvas.clickAt(root.viewport.toScene(pressedAt), event.modifiers);
             isPanning = false;
+        }
+        onDoubleClicked: event => {
+            isMoved = true; // the release that follows is no click
+            if (!isPanning && event.modifiers === Qt.NoModifier)
+                root.canvas.keys.renameCurrent();
         }
         onCanceled: {
             root.canvas.cancelGesture();

@@ -5,8 +5,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Castello.Theme
 
-/// Text of the drawing, in scene units: zooming is what makes it larger. One font in two sizes and
-/// two weights; CanvasTitle is the larger.
+/// Text in the controls of the canvas; CanvasTitle is the larger one.
 Text {
     color: Theme.textMuted
     elide: Text.ElideRight

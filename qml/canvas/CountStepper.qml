@@ -5,47 +5,47 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Castello.Theme
 
-/// − 3 +
-Row {
+/// The two buttons over the “− 3 +” of a row.
+Item {
     id: root
 
     required property int count
-    /// The count, or how many of it are on this host.
-    required property string label
     required property string groupName
-    required property int inkScale
 
     signal stepped(int step)
 
-    spacing: 2
+    component StepButton: ClickArea {
+        id: button
+
+        height: parent.height
+        width: 30
+
+        Rectangle {
+            anchors.fill: parent
+            antialiasing: true
+            border.color: Theme.accent
+            border.width: button.activeFocus ? 2 : 1
+            color: Qt.alpha(Theme.accent, button.isPressed ? 0.25 : 0.1)
+            radius: 8
+            visible: button.isHovered || button.activeFocus
+        }
+    }
 
     Accessible.role: Accessible.Grouping
     Accessible.name: qsTr("%n machine(s) in %1", "", count).arg(groupName)
 
-    InkButton {
-        tip: qsTr("Remove a machine from %1").arg(root.groupName)
+    StepButton {
         enabled: root.count > 0
-        inkScale: root.inkScale
-        mark: CanvasLook.Mark.Minus
         objectName: "fewer." + root.groupName
+        tip: qsTr("Remove a machine from %1").arg(root.groupName)
 
         onClicked: root.stepped(-1)
     }
 
-    CanvasText {
-        anchors.verticalCenter: parent.verticalCenter
-        color: Theme.text
-        font.weight: Font.DemiBold
-        horizontalAlignment: Text.AlignHCenter
-        text: root.label
-        width: Math.max(22, implicitWidth + 6)
-    }
-
-    InkButton {
-        tip: qsTr("Add a machine to %1").arg(root.groupName)
-        inkScale: root.inkScale
-        mark: CanvasLook.Mark.Plus
+    StepButton {
+        anchors.right: parent.right
         objectName: "more." + root.groupName
+        tip: qsTr("Add a machine to %1").arg(root.groupName)
 
         onClicked: root.stepped(1)
     }

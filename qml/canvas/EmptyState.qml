@@ -10,6 +10,7 @@ Column {
     id: root
 
     required property bool isReadable
+    required property list<example> examples
 
     /// Of the kind of provider that is offered first.
     required property string providerTitle
@@ -22,8 +23,8 @@ Column {
 
     /// A cluster to begin with was asked for.
     signal smallClusterWanted
-    /// The sample was asked for.
-    signal sampleWanted
+    /// An example was chosen.
+    signal exampleWanted(string name)
 
     objectName: "emptyState"
     spacing: 10
@@ -64,35 +65,49 @@ Column {
         Accessible.ignored: true
     }
 
-    StartButton {
-        isPrimary: true
-        note: qsTr("One host, three control planes, two workers")
-        objectName: "smallCluster"
-        text: qsTr("Small cluster")
+    Row {
+        spacing: root.spacing
         visible: root.isReadable
-        width: root.width
 
-        onClicked: root.smallClusterWanted()
+        StartButton {
+            isPrimary: true
+            note: qsTr("One host, three control planes, two workers")
+            objectName: "smallCluster"
+            text: qsTr("Small cluster")
+            width: (root.width - root.spacing) / 2
+
+            onClicked: root.smallClusterWanted()
+        }
+
+        StartButton {
+            note: qsTr("Connects to your server and draws its hosts")
+            objectName: "connectProvider"
+            text: qsTr("From my %1").arg(root.providerTitle)
+            width: (root.width - root.spacing) / 2
+
+            onClicked: root.providerWanted()
+        }
     }
 
-    StartButton {
-        note: qsTr("Connects to your server and draws its hosts")
-        objectName: "connectProvider"
-        text: qsTr("From my %1").arg(root.providerTitle)
+    Row {
+        spacing: root.spacing
         visible: root.isReadable
-        width: root.width
 
-        onClicked: root.providerWanted()
-    }
+        Repeater {
+            model: root.examples
 
-    StartButton {
-        note: qsTr("Six machines with Longhorn and Flux, ready to rehearse")
-        objectName: "openSample"
-        text: qsTr("Sample")
-        visible: root.isReadable
-        width: root.width
+            StartButton {
+                required property example modelData
 
-        onClicked: root.sampleWanted()
+                example: modelData.name
+                note: modelData.note
+                objectName: "example." + example
+                text: modelData.title
+                width: (root.width + root.spacing) / root.examples.length - root.spacing
+
+                onClicked: root.exampleWanted(example)
+            }
+        }
     }
 
     TextButton {

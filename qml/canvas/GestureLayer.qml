@@ -14,6 +14,7 @@ Item {
     readonly property CanvasViewport viewport: canvas.viewport
     readonly property CanvasGestures gesture: canvas.gestures
     readonly property point pointer: toView(gesture.at)
+    readonly property list<point> connectors: hover.hovered && hover.enabled ? canvas.connectorsNear(viewport.toScene(hover.point.position)) : []
 
     /// Follows pan and zoom, which a call does not.
     function toView(scene: point): point {
@@ -26,29 +27,47 @@ Item {
         enabled: !root.gesture.isActive && !root.canvas.isDragging
     }
 
+    Repeater {
+        model: root.connectors.length
+
+        Rectangle {
+            required property int index
+            readonly property point middle: root.toView(root.connectors[index] ?? Qt.point(0, 0))
+
+            antialiasing: true
+            border.color: Theme.surface
+            border.width: 2
+            color: Theme.accent
+            height: width
+            objectName: "connector"
+            radius: width / 2
+            width: 16
+            x: middle.x - width / 2
+            y: middle.y - height / 2
+
+            MarkInk {
+                anchors.centerIn: parent
+                color: Theme.onAccent
+                height: 8
+                mark: MarkInk.Plus
+                width: 8
+            }
+        }
+    }
+
     Rectangle {
-        readonly property rect area: hover.hovered && root.viewport.isDetailed ? root.canvas.connectorNear(root.viewport.toScene(hover.point.position)) : Qt.rect(0, 0, 0, 0)
+        readonly property rect area: root.canvas.dragGhost
         readonly property point corner: root.toView(Qt.point(area.x, area.y))
 
-        antialiasing: true
         border.color: Theme.accent
         border.width: 2
-        color: Theme.surface
-        height: width
-        objectName: "connector"
-        radius: width / 2
-        visible: area.width > 0 && !root.gesture.isActive && !root.canvas.isDragging
-        width: 12
-        x: corner.x + (area.width * root.viewport.zoom - width) / 2
-        y: corner.y + (area.height * root.viewport.zoom - height) / 2
-
-        IconInk {
-            anchors.centerIn: parent
-            color: Theme.accent
-            height: 6
-            icon: "dot"
-            width: 6
-        }
+        color: "transparent"
+        height: area.height * root.viewport.zoom
+        radius: Theme.wideRadius
+        visible: area.width > 0
+        width: area.width * root.viewport.zoom
+        x: corner.x
+        y: corner.y
     }
 
     Repeater {

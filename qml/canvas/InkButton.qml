@@ -10,7 +10,6 @@ ClickArea {
     id: root
 
     required property int mark
-    required property int inkScale
 
     height: 20
     opacity: enabled ? 1 : 0.4
@@ -28,7 +27,6 @@ ClickArea {
     MarkInk {
         anchors.centerIn: parent
         color: root.isHovered ? Theme.accentText : Theme.textMuted
-        magnification: root.inkScale
         height: 10
         mark: root.mark
         width: 10

@@ -11,8 +11,9 @@ Chip {
 
     required property list<legendEntry> entries
 
-    height: 30
+    height: 32
     objectName: "legend"
+    radius: height / 2
     visible: entries.length > 0
     width: row.implicitWidth + 24
 
@@ -35,10 +36,12 @@ Chip {
 
                 spacing: 6
 
-                StateMark {
+                MarkInk {
                     anchors.verticalCenter: parent.verticalCenter
+                    color: entry.modelData.color
+                    height: 12
                     mark: entry.modelData.mark
-                    tone: entry.modelData.tone
+                    width: 12
                 }
 
                 Text {

@@ -12,6 +12,8 @@ ClickArea {
     required property string text
     required property string note
     property bool isPrimary: false
+    /// The name of the example whose diagram stands above the text; may be empty.
+    property string example
 
     implicitHeight: words.implicitHeight + 2 * Theme.gap
     tip: text
@@ -31,7 +33,16 @@ ClickArea {
         id: words
 
         anchors.centerIn: parent
+        spacing: 2
         width: parent.width - 2 * Theme.gap
+
+        ExampleInk {
+            height: width * 0.72
+            isDark: Theme.isDark
+            name: visible ? root.example : ""
+            visible: root.example !== ""
+            width: words.width
+        }
 
         CanvasTitle {
             color: root.isPrimary ? Theme.onAccent : Theme.text
@@ -44,9 +55,12 @@ ClickArea {
         CanvasText {
             color: root.isPrimary ? Theme.onAccent : Theme.textMuted
             font.pixelSize: Theme.smallTextSize
+            height: 2.6 * font.pixelSize
             horizontalAlignment: Text.AlignHCenter
             text: root.note
+            verticalAlignment: Text.AlignVCenter
             width: words.width
+            wrapMode: Text.WordWrap
         }
     }
 }

@@ -25,8 +25,7 @@ Chip {
 
         InkButton {
             anchors.verticalCenter: parent.verticalCenter
-            inkScale: 1
-            mark: CanvasLook.Mark.Minus
+            mark: MarkInk.Minus
             objectName: "zoomOut"
             tip: qsTr("Zoom out")
 
@@ -45,8 +44,7 @@ Chip {
 
         InkButton {
             anchors.verticalCenter: parent.verticalCenter
-            inkScale: 1
-            mark: CanvasLook.Mark.Plus
+            mark: MarkInk.Plus
             objectName: "zoomIn"
             tip: qsTr("Zoom in")
 

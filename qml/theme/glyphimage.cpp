@@ -10,13 +10,17 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-QImage glyphImage(const QString &name, const QColor &color, const QSize &size)
+QByteArray glyphSource(const QString &name, const QColor &color)
 {
     QFile file(u":/icons/"_s + name + u".svg"_s);
     const bool isThere = file.open(QIODevice::ReadOnly);
     Q_ASSERT(isThere);
-    QByteArray source = file.readAll();
-    source.replace("currentColor", color.name().toLatin1());
+    return file.readAll().replace("currentColor", color.name().toLatin1());
+}
+
+QImage glyphImage(const QString &name, const QColor &color, const QSize &size)
+{
+    QByteArray source = glyphSource(name, color);
     QBuffer buffer(&source);
     QImageReader reader(&buffer, "svg");
     reader.setScaledSize(size);

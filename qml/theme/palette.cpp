@@ -8,8 +8,8 @@ const Palette &Palette::light()
 {
     static const Palette palette {
         .window = QColor(0xffffff),
-        .canvas = QColor(0xeef1f6),
-        .canvasDots = QColor(0xd3d9e4),
+        .canvas = QColor(0xf4f6fa),
+        .canvasDots = QColor(0xd9dee7),
         .surface = QColor(0xffffff),
         .raised = QColor(0xf3f5f9),
         .border = QColor(0xdde2ea),
@@ -23,6 +23,7 @@ const Palette &Palette::light()
         .ok = QColor(0x177148),
         .warning = QColor(0x8a5a0d),
         .error = QColor(0xb23124),
+        .pending = QColor(0x6d28d9),
         .added = QColor(0xd9ede2),
         .removed = QColor(0xfbe3e0),
         .caution = QColor(0xfdf0d5),
@@ -34,8 +35,8 @@ const Palette &Palette::dark()
 {
     static const Palette palette {
         .window = QColor(0x23292f),
-        .canvas = QColor(0x1c2228),
-        .canvasDots = QColor(0x333b45),
+        .canvas = QColor(0x0f131b),
+        .canvasDots = QColor(0x262e40),
         .surface = QColor(0x262d34),
         .raised = QColor(0x2c343d),
         .border = QColor(0x3a434e),
@@ -49,6 +50,7 @@ const Palette &Palette::dark()
         .ok = QColor(0x4cc38a),
         .warning = QColor(0xe0a84a),
         .error = QColor(0xf28a7c),
+        .pending = QColor(0xb79cff),
         .added = QColor(0x1f3d33),
         .removed = QColor(0x4a2b2b),
         .caution = QColor(0x40361c),

@@ -27,6 +27,7 @@ struct Palette
     QColor ok;
     QColor warning;
     QColor error;
+    QColor pending; ///< of edits that are not deployed yet
     QColor added; ///< behind lines that a plan adds
     QColor removed; ///< behind lines that a plan takes away
     QColor caution; ///< behind a warning

@@ -21,7 +21,6 @@ class Theme : public QObject
     QML_SINGLETON
     Q_PROPERTY(QColor window READ window NOTIFY changed)
     Q_PROPERTY(QColor canvas READ canvas NOTIFY changed)
-    Q_PROPERTY(QColor canvasDots READ canvasDots NOTIFY changed)
     Q_PROPERTY(QColor surface READ surface NOTIFY changed)
     Q_PROPERTY(QColor raised READ raised NOTIFY changed)
     Q_PROPERTY(QColor border READ border NOTIFY changed)
@@ -35,6 +34,7 @@ class Theme : public QObject
     Q_PROPERTY(QColor ok READ ok NOTIFY changed)
     Q_PROPERTY(QColor warning READ warning NOTIFY changed)
     Q_PROPERTY(QColor error READ error NOTIFY changed)
+    Q_PROPERTY(QColor pending READ pending NOTIFY changed)
     Q_PROPERTY(QColor added READ added NOTIFY changed)
     Q_PROPERTY(QColor removed READ removed NOTIFY changed)
     Q_PROPERTY(bool isDark READ isDark NOTIFY changed)
@@ -61,7 +61,6 @@ public:
 
     [[nodiscard]] QColor window() const { return palette().window; }
     [[nodiscard]] QColor canvas() const { return palette().canvas; }
-    [[nodiscard]] QColor canvasDots() const { return palette().canvasDots; }
     [[nodiscard]] QColor surface() const { return palette().surface; }
     [[nodiscard]] QColor raised() const { return palette().raised; }
     [[nodiscard]] QColor border() const { return palette().border; }
@@ -75,6 +74,7 @@ public:
     [[nodiscard]] QColor ok() const { return palette().ok; }
     [[nodiscard]] QColor warning() const { return palette().warning; }
     [[nodiscard]] QColor error() const { return palette().error; }
+    [[nodiscard]] QColor pending() const { return palette().pending; }
     [[nodiscard]] QColor added() const { return palette().added; }
     [[nodiscard]] QColor removed() const { return palette().removed; }
 

@@ -5,7 +5,9 @@ castello_add_library(castello_workspace MOC)
 target_sources(castello_workspace PRIVATE
     canvaslayout.cpp
     documentsession.cpp
+    itemedits.cpp
     livestate.cpp
+    pendingedits.cpp
     selection.cpp
     sessioncommands.cpp
 )

@@ -20,39 +20,97 @@ namespace {
 
 constexpr int kLayoutVersion = 1;
 
+std::optional<QPointF> pairFromJson(const QJsonValue &value)
+{
+    const QJsonArray pair = value.toArray();
+    if (pair.size() != 2 || !pair.at(0).isDouble() || !pair.at(1).isDouble()) {
+        return {};
+    }
+    const auto bounded = [](const QJsonValue &it) {
+        return std::clamp(
+            it.toDouble(), -CanvasLayout::kLargestCoordinate, CanvasLayout::kLargestCoordinate);
+    };
+    return QPointF(bounded(pair.at(0)), bounded(pair.at(1)));
+}
+
+bool readPositions(const QJsonObject &items, QHash<QString, QPointF> &positions)
+{
+    for (auto it = items.constBegin(); it != items.constEnd(); ++it) {
+        const auto place = pairFromJson(*it);
+        if (!place) {
+            return false;
+        }
+        positions.insert(it.key(), *place);
+    }
+    return true;
+}
+
 std::optional<CanvasLayout> layoutFromJson(const QByteArray &json)
 {
     const QJsonObject root = QJsonDocument::fromJson(json).object();
-    if (root.value("castelloLayout"_L1).toInt() != kLayoutVersion) {
+    CanvasLayout layout;
+    if (root[u"castelloLayout"].toInt() != kLayoutVersion
+        || !readPositions(root[u"items"].toObject(), layout.formerPositions)
+        || !readPositions(root[u"positions"].toObject(), layout.positions)) {
         return {};
     }
-    CanvasLayout layout;
-    const QJsonObject items = root.value("items"_L1).toObject();
-    for (auto it = items.constBegin(); it != items.constEnd(); ++it) {
-        const QJsonArray place = it->toArray();
-        if (place.size() != 2 || !place.at(0).isDouble() || !place.at(1).isDouble()) {
+    const QJsonObject notes = root[u"notes"].toObject();
+    for (const QString &path : notes.keys()) {
+        const QJsonValue note = notes.value(path);
+        const QPointF size = pairFromJson(note[u"frame"]).value_or(QPointF(-1, -1));
+        if (!isNotePath(path) || !note[u"text"].isString()) {
             return {};
         }
-        layout.positions.insert(it.key(), {place.at(0).toDouble(), place.at(1).toDouble()});
+        layout.notes.insert(path, {note[u"text"].toString(), {size.x(), size.y()}});
     }
     return layout;
 }
 
+QByteArray jsonString(const QString &text)
+{
+    return QJsonDocument(QJsonArray {text}).toJson(QJsonDocument::Compact).sliced(1).chopped(1);
+}
+
+QByteArray jsonPair(double first, double second)
+{
+    return '[' + QByteArray::number(first, 'g', 9) + ", " + QByteArray::number(second, 'g', 9)
+        + ']';
+}
+
+/// Empty if it has no entries.
+template <class Entries, class ToJson>
+QByteArray jsonSection(const QByteArray &name, const Entries &entries, ToJson toJson)
+{
+    QStringList keys = entries.keys();
+    std::ranges::sort(keys);
+    QByteArrayList lines;
+    for (const QString &key : std::as_const(keys)) {
+        lines.append("    " + jsonString(key) + ": " + toJson(entries.value(key)));
+    }
+    return lines.isEmpty() ? QByteArray()
+                           : QByteArray(",\n  \"" + name + "\": {\n" + lines.join(",\n") + "\n  }");
+}
+
 QByteArray layoutToJson(const CanvasLayout &layout)
 {
-    QStringList paths = layout.positions.keys();
-    std::ranges::sort(paths);
-    QByteArrayList lines;
-    for (const QString &path : std::as_const(paths)) {
-        const QPointF place = layout.positions.value(path);
-        lines.append("    \"" + path.toUtf8() + "\": [" + QByteArray::number(place.x()) + ", "
-            + QByteArray::number(place.y()) + "]");
-    }
-    return "{\n  \"castelloLayout\": " + QByteArray::number(kLayoutVersion) + ",\n  \"items\": {\n"
-        + lines.join(",\n") + "\n  }\n}\n";
+    const auto place = [](const QPointF &it) { return jsonPair(it.x(), it.y()); };
+    const auto note = [](const CanvasNote &it) -> QByteArray {
+        const QByteArray frame
+            = ", \"frame\": " + jsonPair(it.frameSize.width(), it.frameSize.height());
+        return "{\"text\": " + jsonString(it.text) + (it.isFrame() ? frame : QByteArray()) + '}';
+    };
+    return "{\n  \"castelloLayout\": " + QByteArray::number(kLayoutVersion)
+        + jsonSection("items", layout.formerPositions, place)
+        + jsonSection("positions", layout.positions, place)
+        + jsonSection("notes", layout.notes, note) + "\n}\n";
 }
 
 } // namespace
+
+bool isNotePath(const QString &path)
+{
+    return path.startsWith(u"notes.");
+}
 
 QString layoutFileFor(const QString &castleFile)
 {
@@ -88,7 +146,7 @@ Result<CanvasLayout> readLayout(const QString &path)
 
 Result<void> writeLayout(const QString &path, const CanvasLayout &layout)
 {
-    if (layout.positions.isEmpty()) {
+    if (layout == CanvasLayout()) {
         QFile::remove(path);
         return {};
     }

@@ -148,13 +148,18 @@ Result<void> DocumentSession::attempt(const Result<DocumentChange> &change)
 
 Result<void> DocumentSession::change(const DocumentChange &change, const Places &places)
 {
+    return changeWithLayout(change, withPlaces(m_layout, places));
+}
+
+Result<void> DocumentSession::changeWithLayout(
+    const DocumentChange &change, const CanvasLayout &layout)
+{
     CastleDocument changed = m_document;
     const Result<QList<DocumentEdit>> edits = changed.change(change);
     if (!edits) {
         Q_EMIT refused(edits.error().toString());
         return std::unexpected(edits.error());
     }
-    const CanvasLayout layout = withPlaces(m_layout, places);
     if (changed.text() != m_document.text() || layout != m_layout) {
         m_undo.push(new DocumentCommand(
             this, change.name, *edits, layout, DocumentCommand::Origin::Gesture));

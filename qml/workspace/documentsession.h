@@ -66,6 +66,8 @@ public:
     using Places = QHash<QString, std::optional<QPointF>>;
     /// The same, with items that get another place in the same step.
     Result<void> change(const DocumentChange &change, const Places &places);
+    /// The same, with any other layout. `change` may have no edits.
+    Result<void> changeWithLayout(const DocumentChange &change, const CanvasLayout &layout);
     /// Gives items a place, as one step.
     void place(const QString &name, const Places &places);
     /// What a person typed: the whole new text. Steps that follow each other at one place merge.

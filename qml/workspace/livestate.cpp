@@ -5,6 +5,8 @@
 #include "model/base/text.h"
 #include "model/edit/itempath.h"
 #include "model/generate/flux/fluxitems.h"
+#include "model/generate/generators.h"
+#include "model/preview/preview.h"
 #include "model/providers/porting.h"
 
 namespace castello {
@@ -69,11 +71,31 @@ void LiveState::setWorld(std::optional<WorldView> world)
     if (world != m_world) {
         const QList<Diagnostic> before = findings();
         m_world = std::move(world);
+        if (!m_world || m_world->ownership.ours.isEmpty()) {
+            m_deployed.reset();
+        }
         Q_EMIT worldChanged();
         if (findings() != before) {
             Q_EMIT planChanged();
         }
     }
+}
+
+void LiveState::setDeployed(const Castle &castle)
+{
+    if (!m_world || m_world->ownership.ours.isEmpty()) {
+        return;
+    }
+    m_deployed = {castleAt(castle, m_cloud), {}};
+    const ObservedGitOps seen = m_world->world.gitOps.value_or(ObservedGitOps());
+    for (const FileChange &change : seen.changes) {
+        const QString item = itemOfFile(m_deployed->castle, kWorkloadsFolder + change.path);
+        if (change.kind != FileChange::Kind::Deleted && itemKindAt(item) != ItemKind::Flux
+            && itemKindAt(item) != ItemKind::Repository) {
+            m_deployed->unpushedItems.append(item);
+        }
+    }
+    Q_EMIT worldChanged();
 }
 
 void LiveState::setPlan(std::optional<Plan> plan, const Castle &castle)

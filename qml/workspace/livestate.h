@@ -45,6 +45,13 @@ struct WorldView
     friend bool operator==(const WorldView &, const WorldView &) = default;
 };
 
+/// What later edits are compared with.
+struct DeployedCastle
+{
+    Castle castle; ///< at its target
+    QStringList unpushedItems; ///< paths of the items in which Git differed from it even then
+};
+
 /// Whether something happened between two looks; figures that never rest do not count.
 [[nodiscard]] bool isSameWorld(const WorldView &before, const WorldView &now);
 
@@ -93,6 +100,10 @@ public:
 
     /// The world was looked at; nothing = forget what was seen (another provider, another castle).
     void setWorld(std::optional<WorldView> world);
+    /// The castle that the present world was compared with becomes the base of pending edits. It is
+    /// forgotten when the world has no machine of the castle.
+    void setDeployed(const Castle &castle);
+    [[nodiscard]] const std::optional<DeployedCastle> &deployed() const { return m_deployed; }
     /// A new plan, and the castle that it is for; nothing = there is none.
     void setPlan(std::optional<Plan> plan, const Castle &castle = {});
     /// Nothing = another attempt is made.
@@ -138,6 +149,7 @@ private:
 
     QString m_cloud;
     std::optional<WorldView> m_world;
+    std::optional<DeployedCastle> m_deployed;
     std::optional<Plan> m_plan;
     QHash<QUuid, Action> m_plannedActions; ///< of the plan's machines
     /// A machine's uuid or a service's path → its places in the plan's steps.

@@ -6,7 +6,7 @@
 // between sizes, and counts. The renderer is the one that the environment names (QT_QPA_PLATFORM,
 // QT_QUICK_BACKEND).
 #include "app/startup.h"
-#include "qml/canvas/scene/scenemetrics.h"
+#include "qml/diagram/layout/metrics.h"
 #include "tests/bench/measurement.h"
 #include "tests/support/canvasstage.h"
 #include "tests/support/sample.h"
@@ -90,13 +90,17 @@ void measureFrames(test::CanvasStage &stage, QJsonObject &result)
     CanvasViewport *viewport = stage.model.viewport();
     result.insert(u"pan"_s,
         meanFrameCost(stage, [&](int direction) { viewport->panBy(QPointF(-7, -3) * direction); }));
-    double distance = 0;
-    stage.model.beginDrag(kHost);
-    result.insert(u"drag"_s, meanFrameCost(stage, [&](int direction) {
-        distance += direction * kGrid;
-        stage.model.dragBy({distance, 0});
-    }));
-    stage.model.cancelDrag();
+    // A card is laid out again in each frame, and here it also pushes all machines down.
+    for (const auto &[name, key] :
+        {std::pair(u"drag"_s, kHost), {u"dragCard"_s, u"versions.flux"_s}}) {
+        double distance = 0;
+        stage.model.beginDrag(key);
+        result.insert(name, meanFrameCost(stage, [&](int direction) {
+            distance += direction * kGrid;
+            stage.model.dragBy({distance, distance});
+        }));
+        stage.model.cancelDrag();
+    }
 }
 
 void measureFarFrames(test::CanvasStage &stage, QJsonObject &result)
@@ -105,7 +109,11 @@ void measureFarFrames(test::CanvasStage &stage, QJsonObject &result)
     (void)frameCost(stage, [&] { viewport->zoomTo(0.2); });
     result.insert(u"panFar"_s,
         meanFrameCost(stage, [&](int direction) { viewport->panBy(QPointF(-3, -2) * direction); }));
-    result.insert(u"comeNear"_s, frameCost(stage, [&] { viewport->zoomTo(0.5); }));
+    double slowest = 0;
+    while (viewport->zoom() < 2) {
+        slowest = std::max(slowest, frameCost(stage, [&] { stage.model.zoomIn(); }));
+    }
+    result.insert(u"comeNear"_s, slowest);
 }
 
 /// One size, in this process.
@@ -131,7 +139,9 @@ QJsonObject measure(int machines)
     result.insert(u"visible"_s, double(stage.visibleCount()));
     measureFrames(stage, result);
     result.insert(u"memory"_s, residentMebibytes());
-    result.insert(u"rebuild"_s, milliseconds([&] { stage.model.update(); }));
+    QList<double> rebuilds(kFrames);
+    std::ranges::generate(rebuilds, [&] { return milliseconds([&] { stage.model.update(); }); });
+    result.insert(u"rebuild"_s, median(rebuilds));
     measureFarFrames(stage, result);
     result.insert(u"isSoftware"_s,
         stage.widget.quickWindow()->rendererInterface()->graphicsApi()
@@ -179,8 +189,13 @@ void printSize(int machines, const Rounds &rounds, const Rounds &smallest)
     };
     const auto ratio
         = [&](const QString &key) { return rounds.median(key) / smallest.median(key); };
-    for (const QString &key :
-        {u"firstFrame"_s, u"pan"_s, u"drag"_s, u"panFar"_s, u"comeNear"_s, u"rebuild"_s}) {
+    for (const QString &key : {u"firstFrame"_s,
+             u"pan"_s,
+             u"drag"_s,
+             u"dragCard"_s,
+             u"panFar"_s,
+             u"comeNear"_s,
+             u"rebuild"_s}) {
         print(name(key), rounds.median(key), u"ms"_s, {});
     }
     print(name(u"items"_s), rounds.median(u"items"_s), u"items"_s, {});
@@ -188,6 +203,13 @@ void printSize(int machines, const Rounds &rounds, const Rounds &smallest)
         rounds.median(u"delegates"_s),
         u"delegates"_s,
         2 * rounds.median(u"visible"_s) + 50);
+    if (machines == 200) {
+        print(name(u"rebuild-against-20"_s), ratio(u"rebuild"_s), u"ratio"_s, 12);
+        print(name(u"comeNear-against-pan"_s),
+            rounds.median(u"comeNear"_s) / rounds.median(u"pan"_s),
+            u"ratio"_s,
+            3);
+    }
     if (machines >= 1000) {
         const double opengl = machines == 1000 ? 2 : 2.5;
         print(name(u"pan-against-20"_s),

@@ -3,3 +3,4 @@
 castello_add_test_program(tests_qml)
 add_subdirectory(workspace)
 add_subdirectory(canvas)
+add_subdirectory(diagram)

@@ -85,7 +85,7 @@ void TestReleasedWindow::itemsLieWhereTheyLay()
 {
     const auto layout = readLayout(released(u"home.castle.layout.json"_s));
     QVERIFY(layout.has_value());
-    QCOMPARE(layout->positions,
+    QCOMPARE(layout->formerPositions,
         (QHash<QString, QPointF> {{u"providers.home.hosts.pve"_s, {120, 80.5}},
             {u"networks.lan"_s, {-40, 300}},
             {u"groups.worker"_s, {420, 96}}}));

@@ -27,9 +27,10 @@ namespace {
 Async<SitePointer> openWithFlux(Arguments arguments,
     const Console *console,
     std::stop_token stop,
-    decltype(&openFiles) open = openFiles)
+    decltype(&openFiles) open = openFiles,
+    Plan::Purpose purpose = Plan::Purpose::Deploy)
 {
-    auto opened = openCastle(arguments.positional.first(), *console);
+    auto opened = openCastle(arguments.positional.first(), *console, purpose);
     if (!opened) {
         co_return std::unexpected(opened.error());
     }
@@ -148,7 +149,9 @@ Async<int> deployKey(Arguments arguments, const Console *console, std::stop_toke
 
 Async<int> identityCluster(Arguments arguments, const Console *console, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(site, openWithFlux(arguments, console, stop));
+    // A castle with secrets of applications cannot be deployed until this command has run.
+    CASTELLO_CO_TRY(
+        site, openWithFlux(arguments, console, stop, openFiles, Plan::Purpose::Destroy));
     CASTELLO_CO_TRY(recipient, ensureClusterIdentity(site, stop));
     if (site->castle.secrets.cluster != recipient) {
         console->note(Text::tr("Set secrets.cluster of the castle to this recipient; then the "

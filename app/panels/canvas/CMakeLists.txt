@@ -4,4 +4,6 @@ target_sources(castello_window PRIVATE
     canvasface.cpp
     canvasview.cpp
     itemfinder.cpp
+    linkdialog.cpp
+    nameeditor.cpp
 )

@@ -4,6 +4,8 @@
 
 #include "app/panels/canvas/canvasface.h"
 #include "app/panels/canvas/itemfinder.h"
+#include "app/panels/canvas/linkdialog.h"
+#include "app/panels/canvas/nameeditor.h"
 #include "qml/theme/theme.h"
 
 #include <QContextMenuEvent>
@@ -54,11 +56,18 @@ CanvasView::CanvasView(Workspace *workspace, QWidget *parent)
         &CanvasView::drawn,
         Qt::SingleShotConnection);
     connect(m_viewModel.keys(), &CanvasKeys::inspectorWanted, this, &CanvasView::inspectorWanted);
-    connect(m_viewModel.keys(), &CanvasKeys::renameWanted, this, &CanvasView::renameWanted);
+    connect(m_viewModel.keys(),
+        &CanvasKeys::renameWanted,
+        new NameEditor(&m_viewModel, this),
+        &NameEditor::open);
+    connect(m_viewModel.gestures(), &CanvasGestures::linkDrawn, this, [this](const Link &link) {
+        (new LinkDialog(m_viewModel.session(), link, this))->open();
+    });
 }
 
 CanvasView::~CanvasView()
 {
+    delete findChild<NameEditor *>(); // it renames when it loses the keyboard
     delete m_quick; // before what its bindings look at
 }
 
@@ -121,10 +130,12 @@ void CanvasView::contextMenuEvent(QContextMenuEvent *event)
         return; // who is in the middle of something wants out of it
     }
     const bool isByMouse = event->reason() == QContextMenuEvent::Mouse;
-    const QString key = m_viewModel.itemAt(sceneAt(event->globalPos()));
-    const CanvasItem *item = m_viewModel.items()->find(key);
-    if (isByMouse && !(item && m_viewModel.selection()->contains(item->path))) {
-        m_viewModel.selection()->select(item ? item->path : QString());
+    const QPointF at = sceneAt(event->globalPos());
+    const CanvasItem *item = m_viewModel.items()->find(m_viewModel.itemAt(at));
+    const QString line = m_viewModel.lineAt(at);
+    const QString path = line.isEmpty() && item ? item->path : line;
+    if (isByMouse && !m_viewModel.selection()->contains(path)) {
+        m_viewModel.selection()->select(path);
     } else {
         m_viewModel.selection()->set(
             m_viewModel.selection()->paths()); // a row of Health may have come between

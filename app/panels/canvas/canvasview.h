@@ -44,7 +44,6 @@ Q_SIGNALS:
     /// The first picture of it is there.
     void drawn();
     void inspectorWanted();
-    void renameWanted(const QString &path);
 
 protected:
     void contextMenuEvent(QContextMenuEvent *event) override;

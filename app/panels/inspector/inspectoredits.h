@@ -22,7 +22,4 @@ namespace castello {
 /// Adds another one like the item, and selects it. Refusals go to DocumentSession::refused().
 void duplicateItem(Workspace *workspace, const QString &path);
 
-/// Takes the items out. Refusals go to DocumentSession::refused().
-void removeItems(Workspace *workspace, const QStringList &paths);
-
 } // namespace castello

@@ -110,6 +110,8 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
     }
     facts.append({Text::tr("VM"),
         vm ? vmText(*vm)
+            : live.isRunning() && live.stateOf(it->id) != ItemState::Planned
+            ? Text::tr("shown when the run has ended")
             : it->preferredId.isEmpty()
             ? Text::tr("none yet")
             : Text::tr("none yet; %1 %2 if that is free")

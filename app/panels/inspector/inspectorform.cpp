@@ -4,10 +4,12 @@
 
 #include "app/widgets/itemmarks.h"
 #include "model/base/text.h"
+#include "model/edit/links.h"
 #include "model/edit/rename.h"
 #include "model/providers/providerkind.h"
 #include "model/versions/catalogue.h"
 #include "model/yaml/yamlpath.h"
+#include "qml/workspace/canvaslayout.h"
 
 #include <algorithm>
 
@@ -70,6 +72,8 @@ public:
             }
             if (schema.kind == FieldKind::Section) {
                 fields += section(below, id + u'.');
+            } else if (schema.key == u"volumes") {
+                fields += volumes(keys.at(1), below);
             } else if (schema.kind == FieldKind::Map) {
                 fields += entries(schema, id, below);
             } else {
@@ -98,6 +102,21 @@ public:
     }
 
 private:
+    /// Of the volumes that it has. A line to Longhorn adds one.
+    [[nodiscard]] QList<FormField> volumes(const QString &app, const QString &path) const
+    {
+        QList<FormField> fields;
+        for (const QString &name : m_castle.apps.value(app).volumes.keys()) {
+            for (FormField row : section(childYamlPath(path, name), u"volumes.%1."_s.arg(name))) {
+                row.label = row.target.field.title
+                    = Text::tr("%1, %2", "a field and the network or disk that it is of")
+                          .arg(row.label, name);
+                fields.append(row);
+            }
+        }
+        return fields;
+    }
+
     /// One row for each network, connected or not; one for each data disk and one for another.
     [[nodiscard]] QList<FormField> entries(
         const SchemaField &map, const QString &id, const QString &path) const
@@ -305,7 +324,7 @@ bool isAdvanced(const FormField &field)
         "podSubnet serviceSubnet dualStack podSubnetIpv6 serviceSubnetIpv6 dnsDomain kubeProxy "
         "sysctls kernelModules registryMirrors diskEncryption patches cpuType startupOrder "
         "labels taints absent hostname ipv6 ipv6Gateway ntp mtu follow after privileged "
-        "snapshotController")
+        "snapshotController resources")
                                         .split(u' ');
     const QString path = field.target.paths.value(0);
     const bool isOtherVersion = path.startsWith(u"versions.")
@@ -340,10 +359,35 @@ bool isThere(const Castle &castle, const QString &path)
         && (!path.startsWith(u"providers.") || castle.providers.contains(key));
 }
 
+/// The fields that the line stands for.
+InspectorForm lineForm(const Castle &castle, const CastleSchema &schema, const QString &path)
+{
+    const QString owner = itemOf(path);
+    InspectorForm form = sectionForm(castle, schema, owner, *itemKindAt(owner));
+    form.title = Text::tr("Line of %1").arg(form.title);
+    form.kind.clear();
+    form.description = Text::tr("Removing the line removes this setting.");
+    form.sections.first().fields.removeIf([&path](const FormField &field) {
+        const QString at = field.target.paths.first();
+        return at != path && !at.startsWith(path + u'.');
+    });
+    return form;
+}
+
 } // namespace
 
 InspectorForm formOf(const Castle &castle, const CastleSchema &schema, const QStringList &paths)
 {
+    if (paths.size() == 1 && linkKindAt(paths.first()) && isThere(castle, itemOf(paths.first()))) {
+        return lineForm(castle, schema, paths.first());
+    }
+    if (!paths.isEmpty() && std::ranges::all_of(paths, isNotePath)) {
+        return {Text::tr("Note or frame"),
+            {},
+            u"note"_s,
+            Text::tr("It is part of the diagram only. Press F2 on the canvas to edit its text."),
+            {}};
+    }
     QStringList present;
     std::ranges::copy_if(paths, std::back_inserter(present), [&](const QString &path) {
         return isThere(castle, path);

@@ -15,6 +15,7 @@
 #include "app/widgets/style/icons.h"
 #include "backends/engine/upkeep/publishedversions.h"
 #include "qml/theme/theme.h"
+#include "qml/workspace/itemedits.h"
 
 #include <QCoreApplication>
 #include <QLabel>
@@ -79,21 +80,22 @@ QSize InspectorPanel::sizeHint() const
 
 void InspectorPanel::editName()
 {
-    const auto row = std::ranges::find_if(m_rows,
-        [](const FieldRow *candidate) { return candidate->field().use == FormField::Use::Name; });
+    const auto row = std::ranges::find_if(m_rows, [](const FieldRow *candidate) {
+        return candidate->field().use == FormField::Use::Name
+            || candidate->field().id == u"hostname";
+    });
     if (row == m_rows.cend()) {
         editFirst();
         return;
     }
+    m_fold->setChecked(m_fold->isChecked() || m_advancedBox->isAncestorOf(*row));
     (*row)->input()->setFocus(Qt::ShortcutFocusReason);
     static_cast<QLineEdit *>((*row)->input())->selectAll();
 }
 
 void InspectorPanel::editFirst()
 {
-    if (m_rows.isEmpty()) {
-        focusInto(this);
-    } else {
+    if (!m_rows.isEmpty()) { // else Remove would get the keyboard, and the next Enter
         m_rows.first()->input()->setFocus(Qt::TabFocusReason);
     }
 }
@@ -200,7 +202,7 @@ void InspectorPanel::makeFrame()
         duplicateItem(m_workspace, selectedPaths().value(0));
     });
     connect(m_remove, &QPushButton::clicked, this, [this] {
-        removeItems(m_workspace, selectedPaths());
+        removeSelection(&m_workspace->session, &m_workspace->selection);
     });
     connect(m_findingBox, &FindingBox::fixRequested, this, [this](const DocumentChange &fix) {
         applyQuickFix(m_workspace, fix, this);

@@ -28,16 +28,37 @@ OutlineItem item(ItemKind kind, const QString &path, const QString &label, const
 
 // --- Groups --------------------------------------------------------------------------------------
 
-QHash<QString, QList<OutlineItem>> machineItems(const Castle &castle, const LiveState &live)
+/// Where it runs, or will run.
+HostRef actualHost(const Machine &machine, const LiveState &live)
 {
-    QHash<QString, QList<OutlineItem>> byGroup;
+    const ObservedVm *vm = live.vmOf(machine.id);
+    return vm != nullptr ? vm->host : machine.host;
+}
+
+/// The machines of a group, and their hosts.
+struct GroupMembers
+{
+    QList<OutlineItem> items;
+    QList<HostRef> hosts;
+};
+
+QHash<QString, GroupMembers> machineItems(const Castle &castle, const LiveState &live)
+{
+    QHash<QString, GroupMembers> byGroup;
     for (const Machine &machine : machinesOf(castle)) {
         const QString address
             = machine.interfaces.isEmpty() ? QString() : machine.address().toString();
         OutlineItem made = item(ItemKind::Machine, machinePath(machine), machine.name, address);
         made.role = machine.role;
         made.state = live.stateOf(machine.id);
-        byGroup[machine.groupKey].append(made);
+        byGroup[machine.groupKey].items.append(made);
+        byGroup[machine.groupKey].hosts.append(actualHost(machine, live));
+    }
+    for (GroupMembers &members : byGroup) {
+        const bool isSpread = members.hosts.count(members.hosts.first()) < members.hosts.size();
+        for (qsizetype i = 0; isSpread && i < members.items.size(); ++i) {
+            members.items[i].detail = Text::tr("on %1").arg(members.hosts.at(i).host);
+        }
     }
     return byGroup;
 }
@@ -60,17 +81,17 @@ OutlineItem groupItem(const Group &group, const QList<OutlineItem> &machines)
 }
 
 /// The path of the item that the group stands below.
-QString homeOf(const Castle &castle, const Group &group)
+QString homeOf(const Castle &castle, const QList<HostRef> &hosts)
 {
-    if (group.hosts.isEmpty() || !castle.providers.contains(group.hosts.first().provider)) {
+    if (hosts.isEmpty() || !castle.providers.contains(hosts.first().provider)) {
         return {};
     }
-    const HostRef &first = group.hosts.first();
-    if (std::ranges::all_of(group.hosts, [&](const HostRef &host) { return host == first; })) {
+    const HostRef &first = hosts.first();
+    if (std::ranges::all_of(hosts, [&](const HostRef &host) { return host == first; })) {
         return hostPath(first);
     }
     const bool isOneProvider = std::ranges::all_of(
-        group.hosts, [&](const HostRef &host) { return host.provider == first.provider; });
+        hosts, [&](const HostRef &host) { return host.provider == first.provider; });
     return isOneProvider ? providerPath(first.provider) : QString();
 }
 
@@ -79,8 +100,10 @@ QString homeOf(const Castle &castle, const Group &group)
 using ItemsByHome = QHash<QString, QList<OutlineItem>>;
 
 /// `there`: the castle at the place that is looked at, which may be a cloud.
-QList<OutlineItem> providerItems(
-    const Castle &castle, const Castle &there, const ItemsByHome &groups)
+QList<OutlineItem> providerItems(const Castle &castle,
+    const Castle &there,
+    const ItemsByHome &groups,
+    const QHash<QString, int> &counts)
 {
     QList<OutlineItem> items;
     QList<HostRef> hosts = castle.hosts();
@@ -97,7 +120,10 @@ QList<OutlineItem> providerItems(
         for (const HostRef &host : hosts) {
             if (host.provider == provider) {
                 const QString path = hostPath(host);
-                made.children.append(item(ItemKind::Host, path, host.host, {}));
+                made.children.append(item(ItemKind::Host,
+                    path,
+                    host.host,
+                    Text::tr("%Ln machine(s)", nullptr, counts.value(path))));
                 made.children.last().children = groups.value(path);
             }
         }
@@ -350,11 +376,17 @@ OutlineItem outlineOf(
     const Castle there = live.lookedAt(castle);
     const auto machines = machineItems(there, live);
     ItemsByHome groups;
+    QHash<QString, int> counts; // of machines, by host
     for (const Group &group : there.groups) {
-        groups[homeOf(castle, group)].append(groupItem(group, machines.value(group.key)));
+        const GroupMembers members = machines.value(group.key);
+        groups[homeOf(castle, members.hosts.isEmpty() ? group.hosts : members.hosts)].append(
+            groupItem(group, members.items));
+        for (const HostRef &host : members.hosts) {
+            ++counts[hostPath(host)];
+        }
     }
     OutlineItem tree = item(ItemKind::Castle, {}, castle.name, {});
-    tree.children = providerItems(castle, there, groups) + groups.value({})
+    tree.children = providerItems(castle, there, groups, counts) + groups.value({})
         + networkItems(castle, there)
         + withStates(
             componentItems(castle.components) + appItems(castle) + gitOpsItems(castle), live);

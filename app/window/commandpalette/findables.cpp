@@ -37,10 +37,8 @@ QList<QAction *> findablesOf(
         add(Text::tr("Add: %1").arg(Text::tr("Small cluster")),
             [canvas] { canvas->addSmallCluster(); });
     }
-    QSet<QString> listed;
     for (const CanvasItem &item : workbench->canvas()->viewModel()->items()->items()) {
-        if (!listed.contains(item.path)) { // a group is drawn on each of its hosts
-            listed.insert(item.path);
+        if (!item.path.isEmpty()) {
             add(item.kindName.isEmpty() ? item.title : u"%1 (%2)"_s.arg(item.title, item.kindName),
                 [=, path = item.path] {
                     workspace->selection.reveal(path);

@@ -4,6 +4,7 @@
 
 #include "app/panels/canvas/canvasview.h"
 #include "app/providers/providerpage.h"
+#include "model/edit/links.h"
 #include "model/providers/providerkind.h"
 
 namespace castello {
@@ -33,8 +34,12 @@ QStringList CanvasCommands::ids()
     return {u"edit.countUp"_s,
         u"edit.countDown"_s,
         u"edit.connect"_s,
+        u"edit.nextLine"_s,
         u"edit.place"_s,
         {},
+        u"edit.cut"_s,
+        u"edit.copy"_s,
+        u"edit.paste"_s,
         u"edit.rename"_s,
         u"edit.duplicate"_s,
         u"edit.delete"_s,
@@ -69,10 +74,30 @@ void CanvasCommands::addCommands()
         Qt::Key_Minus,
         [keys] { keys->stepCurrent(-1); });
     add(u"edit.connect"_s,
-        tr("&Connect to network"),
-        tr("Choose the network with the arrows, then press Enter"),
+        tr("C&onnect"),
+        tr("Draws a line. Choose its other end with the arrows, then press Enter"),
         Qt::Key_C,
         &CanvasKeys::connectCurrent);
+    add(u"edit.nextLine"_s,
+        tr("Select ne&xt line"),
+        tr("Selects a line of the item, so that you can delete it"),
+        Qt::Key_L,
+        &CanvasKeys::selectNextLine);
+    add(u"edit.cut"_s,
+        tr("Cu&t"),
+        tr("Moves the selected items to the clipboard, as YAML"),
+        QKeySequence::Cut,
+        &CanvasKeys::cutSelected);
+    add(u"edit.copy"_s,
+        tr("&Copy"),
+        tr("Copies the selected items to the clipboard, as YAML"),
+        QKeySequence::Copy,
+        &CanvasKeys::copySelected);
+    add(u"edit.paste"_s,
+        tr("Pa&ste"),
+        tr("Adds the items that are on the clipboard"),
+        QKeySequence::Paste,
+        &CanvasKeys::paste);
     add(u"edit.place"_s,
         tr("Place on &host"),
         tr("Choose the host with the arrows, then press Enter"),
@@ -129,11 +154,19 @@ void CanvasCommands::followSelection()
     const bool isOfGroup = kind == ItemKind::Group || kind == ItemKind::Machine;
     const QString needsGroup = isOfGroup ? QString() : tr("Select machines first");
     const QString needsItem = path.isEmpty() ? tr("Select something first") : QString();
-    for (const QString &id :
-        {u"edit.countUp"_s, u"edit.countDown"_s, u"edit.connect"_s, u"edit.place"_s}) {
+    for (const QString &id : {u"edit.countUp"_s, u"edit.countDown"_s, u"edit.place"_s}) {
         setObstacle(m_actions->action(id), needsGroup);
     }
-    for (const QString &id : {u"edit.rename"_s, u"edit.duplicate"_s, u"edit.delete"_s}) {
+    setObstacle(m_actions->action(u"edit.connect"_s),
+        isLinkable(path)
+            ? QString()
+            : tr("Select machines, a network, an application, Traefik or Longhorn first"));
+    for (const QString &id : {u"edit.rename"_s,
+             u"edit.duplicate"_s,
+             u"edit.delete"_s,
+             u"edit.cut"_s,
+             u"edit.copy"_s,
+             u"edit.nextLine"_s}) {
         setObstacle(m_actions->action(id), needsItem);
     }
     m_actions->action(kOpenPage)->setText(providerPageText(*m_workspace, path));

@@ -6,6 +6,7 @@
 #include "app/window/files/openrequests.h"
 #include "app/window/files/savedcastle.h"
 #include "model/edit/newcastle.h"
+#include "qml/canvas/models/examples.h"
 
 #include <QFile>
 #include <QFileDialog>
@@ -21,6 +22,15 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto kSample = ":/samples/tazlab.castle.yaml"_L1;
+
+QStringList builtInCastles()
+{
+    QStringList files {kSample};
+    for (const Example &example : examples()) {
+        files.append(exampleFile(example.name));
+    }
+    return files;
+}
 
 QString folderFor(const QString &path)
 {
@@ -88,8 +98,8 @@ void FileCommands::addCommands()
 
 Result<void> FileCommands::open(const QString &path)
 {
-    if (path == kSample) {
-        openSample();
+    if (builtInCastles().contains(path)) {
+        openBuiltIn(path);
         return {};
     }
     const auto opened = m_context.workspace->session.open(path);
@@ -106,8 +116,22 @@ Result<void> FileCommands::open(const QString &path)
 QString FileCommands::origin() const
 {
     const DocumentSession &session = m_context.workspace->session;
-    const bool isSample = session.castle().id == m_context.settings->sampleId();
-    return session.path().isEmpty() && isSample ? QString(kSample) : session.path();
+    return session.path().isEmpty() ? openBuiltInFile() : session.path();
+}
+
+QUuid FileCommands::idOfBuiltIn(const QString &file) const
+{
+    const QUuid id = m_context.settings->sampleId();
+    return file == kSample ? id : QUuid::createUuidV5(id, file);
+}
+
+QString FileCommands::openBuiltInFile() const
+{
+    QStringList files = builtInCastles();
+    files.removeIf([this](const QString &file) {
+        return m_context.workspace->session.castle().id != idOfBuiltIn(file);
+    });
+    return files.value(0);
 }
 
 void FileCommands::openAsking(const QString &path)
@@ -121,10 +145,15 @@ void FileCommands::openAsking(const QString &path)
 
 void FileCommands::openSample()
 {
-    QFile file(kSample);
+    openBuiltIn(kSample);
+}
+
+void FileCommands::openBuiltIn(const QString &path)
+{
+    QFile file(path);
     const bool isThere = file.open(QIODevice::ReadOnly);
     Q_ASSERT(isThere);
-    startCastle(&m_context.workspace->session, file.readAll(), m_context.settings->sampleId());
+    startCastle(&m_context.workspace->session, file.readAll(), idOfBuiltIn(path));
     Q_EMIT opened();
     Q_EMIT sampleOpened();
 }
@@ -153,6 +182,25 @@ void FileCommands::askForFile()
 }
 
 void FileCommands::whenSafe(const std::function<void()> &next)
+{
+    if (!m_context.workspace->live.isRunning()) {
+        whenSaved(next);
+        return;
+    }
+    QMessageBox *question = makeQuestion(m_context.window,
+        u"leaveRunQuestion"_s,
+        tr("Leave “%1” while its run is in progress?").arg(m_context.workspace->session.title()),
+        tr("The run continues in the background. The next castle cannot be deployed until it has "
+           "ended."));
+    const QPushButton *leave
+        = addAnswer(question, u"leaveRun"_s, tr("&Leave"), QMessageBox::ActionRole);
+    question->setDefaultButton(
+        addAnswer(question, u"stayWithRun"_s, tr("&Stay"), QMessageBox::RejectRole));
+    connect(leave, &QPushButton::clicked, this, [this, next] { whenSaved(next); });
+    question->open();
+}
+
+void FileCommands::whenSaved(const std::function<void()> &next)
 {
     if (!m_context.workspace->session.isModified()) {
         next();
@@ -250,7 +298,7 @@ void FileCommands::write(const QString &path, const std::function<void()> &next)
     }
     m_context.messages->dismiss(u"fileProblem"_s);
     m_context.settings->addRecentFile(path);
-    if (m_context.workspace->session.castle().id == m_context.settings->sampleId()) {
+    if (!openBuiltInFile().isEmpty()) {
         m_context.settings->forgetSampleId();
     }
     if (*identity == Identity::Renewed) {

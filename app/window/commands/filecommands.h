@@ -39,6 +39,8 @@ public:
     void openAsking(const QString &path);
     void openSample();
     /// Goes on at once when nothing is unsaved; else asks, and goes on unless it is cancelled.
+    void whenSaved(const std::function<void()> &next);
+    /// The same before another castle is opened. It also asks while a run is in progress.
     void whenSafe(const std::function<void()> &next);
     /// Saves, asking for a name when there is none; then goes on when it is saved.
     void save(const std::function<void()> &next = [] { });
@@ -52,6 +54,11 @@ Q_SIGNALS:
     void conflict();
 
 private:
+    void openBuiltIn(const QString &file);
+    /// The id that a sample or an example has until it is saved.
+    [[nodiscard]] QUuid idOfBuiltIn(const QString &file) const;
+    /// The one that is open; empty if the castle is the user's own.
+    [[nodiscard]] QString openBuiltInFile() const;
     void addCommands();
     void startNew();
     void askForFile();

@@ -276,6 +276,7 @@ Async<void> observeGitOps(ClusterPointer cluster,
         seen.takenVersions = cluster->site->takenVersions;
         seen.overruledVersions = update->overruled;
         examineUpdate(*cluster->site, files->branch, update->after, seen);
+        seen.reasons += update->secrets.notes;
     } else if (update.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(update.error());
     } else {

@@ -147,8 +147,9 @@ Async<WorkloadsUpdate> prepareWorkloads(
     SitePointer site, WorkloadsFiles files, std::stop_token stop)
 {
     CASTELLO_CO_TRY(manifest, releaseManifest(site, files, stop));
-    const auto made
-        = generateFlux(site->castle, {manifest, !hasOtherRenovateFile(files.branch.keys())});
+    CASTELLO_CO_TRY(secrets, encryptAppSecrets(site, files, stop));
+    const auto made = generateFlux(
+        site->castle, {manifest, !hasOtherRenovateFile(files.branch.keys()), secrets.files});
     if (!made) {
         co_return std::unexpected(made.error());
     }
@@ -168,7 +169,7 @@ Async<WorkloadsUpdate> prepareWorkloads(
         CASTELLO_CO_TRY(beside, prepareUpdate(*site->workloads, tree, site->now()));
         update = beside;
     }
-    co_return WorkloadsUpdate {update, overruled};
+    co_return WorkloadsUpdate {update, overruled, secrets};
 }
 
 Async<void> pushPrepared(SitePointer site, QString commit, std::stop_token stop)

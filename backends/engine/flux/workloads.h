@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/engine/flux/appsecrets.h"
 #include "backends/engine/sitepointer.h"
 #include "backends/git/gitupdate.h"
 #include "model/generate/flux/gitversions.h"
@@ -33,6 +34,7 @@ namespace castello {
 struct WorkloadsUpdate : GitUpdate
 {
     QList<VersionChange> overruled; ///< see overruledVersions
+    AppSecrets secrets {};
 };
 
 /// Prepares what would bring the branch to what the castle describes; pushes nothing. Errors: those

@@ -65,6 +65,9 @@ Redaction::Redaction(Castle castle)
     for (auto &&[name, app] : m_castle.apps.asKeyValueRange()) {
         replace(app.host, name + u".example.org"_s);
         replace(app.image, u"registry.invalid/redacted/%1:1"_s.arg(name));
+        for (QString &value : app.env) {
+            value = u"redacted"_s;
+        }
     }
     if (auto &monitoring = m_castle.components.monitoring) {
         replace(monitoring->host, u"monitoring.example.org"_s);

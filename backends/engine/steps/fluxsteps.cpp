@@ -76,6 +76,9 @@ Async<QString> pushWorkloads(ClusterPointer cluster, Step, StepNotes *context, s
         if (!update.isNeeded()) {
             co_return Text::tr("%1 has everything").arg(remote);
         }
+        if (update.secrets.obstacle) {
+            co_return std::unexpected(*update.secrets.obstacle);
+        }
         context->report(Text::tr("%1 to take the changes").arg(remote));
         const auto pushed = co_await pushPrepared(cluster->site, update.after, stop);
         if (pushed) {

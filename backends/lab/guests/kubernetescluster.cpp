@@ -248,8 +248,10 @@ QStringList KubernetesCluster::usersOf(const QString &claim) const
 bool KubernetesCluster::hasVolumes(const Pod &pod) const
 {
     return !m_claims || std::ranges::all_of(pod.claims, [&](const QString &claim) {
+        const BoundClaim bound = m_claims->value(pod.space + u'/' + claim);
         return !pod.kubernetesNode.isEmpty()
-            && m_claims->value(pod.space + u'/' + claim).attachedTo == pod.kubernetesNode;
+            && (bound.attachedTo == pod.kubernetesNode
+                || (bound.isShared && !bound.attachedTo.isEmpty()));
     });
 }
 

@@ -82,6 +82,7 @@ struct Pod : PodTemplate
 struct BoundClaim
 {
     QString attachedTo; ///< the machine that has its volume; may be empty
+    bool isShared = false; ///< ReadWriteMany: that machine exports it to all others by NFS
     friend bool operator==(const BoundClaim &, const BoundClaim &) = default;
 };
 

@@ -79,7 +79,7 @@ FluxPart chartPart(const Castle &castle, const QString &key, const QList<FluxPar
     return part;
 }
 
-/// An app waits for what leads people to it and for nothing else: a blog need not wait for storage.
+/// An app waits only for the components that it uses.
 FluxPart appPart(const Castle &castle, const QString &app, const QList<FluxPart> &parts)
 {
     FluxPart part
@@ -87,6 +87,9 @@ FluxPart appPart(const Castle &castle, const QString &app, const QList<FluxPart>
     part.timeout = u"10m"_s;
     if (!castle.apps.value(app).host.isEmpty()) {
         part.after = readyWith(u"traefik"_s, parts) + readyWith(u"certManager"_s, parts);
+    }
+    if (!castle.apps.value(app).volumes.isEmpty()) {
+        part.after += readyWith(u"longhorn"_s, parts);
     }
     return part;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/generateflux.h"
 
+#include "model/generate/flux/fluxapps.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/imageupdates.h"
 #include "model/generate/flux/renovate.h"
@@ -70,26 +71,33 @@ void addFluxSystem(Tree &tree, const Castle &castle, const FluxOptions &options)
         folder + u"kustomization.yaml"_s, emitYaml(kustomizationFile({kFluxManifestName, sync})));
 }
 
-void addFolder(Tree &tree, const Castle &castle, const FluxPart &part)
+void addFolder(Tree &tree, const Castle &castle, const FluxPart &part, const FluxOptions &options)
 {
     const QString name = part.name.startsWith(u"app-") ? part.name.sliced(4) : QString();
     const App app = castle.apps.value(name);
-    const QByteArray objects = emitManifests(part.objects);
+    const QByteArray secret = options.appSecrets.value(name);
+    const QByteArray objects
+        = emitManifests(secret.isEmpty() ? part.objects : withSecretDigest(part.objects, secret));
     tree.add(part.file,
         app.follow.isEmpty() ? objects : withImageMarker(objects, name, firstImage(app)));
-    tree.add(
-        part.path + u"/kustomization.yaml"_s, {kustomizationFile({part.file.section(u'/', -1)})});
+    QStringList resources {part.file.section(u'/', -1)};
+    if (!secret.isEmpty()) {
+        tree.add(appSecretFile(castle, name), secret);
+        resources.append(appSecretFile(castle, name).section(u'/', -1));
+    }
+    tree.add(part.path + u"/kustomization.yaml"_s, {kustomizationFile(resources)});
 }
 
 /// The folders, and the two files that lead Flux to them.
-void addParts(Tree &tree, const Castle &castle, const QList<FluxPart> &parts)
+void addParts(
+    Tree &tree, const Castle &castle, const QList<FluxPart> &parts, const FluxOptions &options)
 {
     QMap<QString, QList<YamlValue>> lists;
     for (const FluxPart &part : parts) {
         lists[part.isInfrastructure() ? u"/infrastructure.yaml"_s : u"/apps.yaml"_s].append(
             kustomizationObject(part));
         if (!part.file.isEmpty()) {
-            addFolder(tree, castle, part);
+            addFolder(tree, castle, part, options);
         }
     }
     for (const auto &[file, objects] : lists.asKeyValueRange()) {
@@ -204,7 +212,7 @@ Result<QList<GeneratedFile>> generateFlux(const Castle &castle, const FluxOption
         addSopsRules(tree, castle.secrets);
     }
     addFluxSystem(tree, castle, options);
-    addParts(tree, castle, *parts);
+    addParts(tree, castle, *parts, options);
     addRoomForApps(tree, castle);
     return tree.files();
 }

@@ -15,6 +15,8 @@ struct FluxOptions
     /// install nothing. Source: flux2 2.9, ReconcileComponents.
     QByteArray components;
     bool configuresRenovate = true; ///< not where people have a configuration of their own
+    /// The SOPS file of each application with secrets. Only a deploy has them.
+    QMap<QString, QByteArray> appSecrets {};
 };
 
 /// Whether the castle's workloads come from Git.
@@ -37,8 +39,8 @@ struct FluxOptions
 /// The workloads repository as plain folders, laid out as `flux bootstrap` does: `clusters/NAME`
 /// (what Flux starts from), `infrastructure/{controllers,configs}` (one folder and one
 /// Kustomization each, so that one failing component does not hold up the others), `apps` (empty,
-/// for a person to fill). Never holds a secret. Empty when the castle has no workloads repository
-/// or locks no Flux version. Precondition: the castle validates without errors. Errors:
+/// for a person to fill). Never holds a secret in plaintext. Empty when the castle has no workloads
+/// repository or locks no Flux version. Precondition: the castle validates without errors. Errors:
 /// InvalidInput (a remote that Flux refuses; a component without a locked version).
 [[nodiscard]] Result<QList<GeneratedFile>> generateFlux(
     const Castle &castle, const FluxOptions &options = {});

@@ -172,6 +172,23 @@ PortReport reportOnAws(const Castle &origin, const Castle &replica)
     return report;
 }
 
+CloudTopology topologyOnAws(const Castle &replica)
+{
+    CloudTopology topology {.region = Text::tr("Region %1").arg(awsOf(replica).region),
+        .network = kAwsNetwork,
+        .balancer = u"Network Load Balancer"_s,
+        .isApiPublic = awsOf(replica).access.isEmpty()};
+    const QStringList zones = zonesOf(replica);
+    constexpr int kSmallestVpc = 28; // validation reports more zones, or a smaller network
+    if (!replica.networks.isEmpty() && zones.size() <= kMostZones
+        && vpcOf(replica).prefixLength() <= kSmallestVpc) {
+        for (const QString &zone : zones) {
+            topology.subnets.insert(zone, subnetOf(replica, zone).toString());
+        }
+    }
+    return topology;
+}
+
 } // namespace
 
 const Porting &awsPorting()
@@ -181,7 +198,8 @@ const Porting &awsPorting()
             return ProviderSettings(AwsSettings {.region = u"eu-central-1"_s, .hosts = {u"a"_s}});
         },
         adaptToAws,
-        reportOnAws};
+        reportOnAws,
+        topologyOnAws};
     return kPorting;
 }
 

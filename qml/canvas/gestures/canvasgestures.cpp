@@ -4,7 +4,9 @@
 
 #include "qml/canvas/models/canvasviewmodel.h"
 #include "qml/canvas/models/paletteentries.h"
-#include "qml/canvas/scene/scenemetrics.h"
+#include "qml/diagram/layout/freeplace.h"
+#include "qml/diagram/layout/metrics.h"
+#include "qml/workspace/itemedits.h"
 
 #include <algorithm>
 #include <cmath>
@@ -16,6 +18,13 @@ namespace {
 QPointF onGrid(const QPointF &point)
 {
     return {std::round(point.x() / kGrid) * kGrid, std::round(point.y() / kGrid) * kGrid};
+}
+
+/// Whether it matters what the new item is dropped on.
+bool takesTarget(PaletteKind kind)
+{
+    using enum PaletteKind;
+    return kind != Host && kind != Network && kind != Cloud && kind != Note && kind != Frame;
 }
 
 bool isOfGroup(const CanvasItem *item)
@@ -42,7 +51,10 @@ QString CanvasGestures::message() const
 QRectF CanvasGestures::targetArea() const
 {
     const CanvasItem *item = m_canvas->items()->find(m_target);
-    return isActive() && isAccepted() && item != nullptr ? item->area : QRectF();
+    return isActive() && isAccepted() && item != nullptr && !item->path.isEmpty()
+            && (!m_dropped || takesTarget(*m_dropped))
+        ? item->area
+        : QRectF();
 }
 
 void CanvasGestures::beginDropping(PaletteKind kind)
@@ -51,8 +63,11 @@ void CanvasGestures::beginDropping(PaletteKind kind)
     m_ghost = entry.ghost;
     m_title = entry.label;
     m_icon = entry.icon;
+    m_dropped = kind;
     begin({}, [this, kind](const QString &target) {
-        return addFromPalette(m_canvas->session()->castle(), kind, target);
+        return addFromPalette(m_canvas->session()->castle(),
+            kind,
+            takesTarget(kind) && !isNotePath(target) ? target : QString());
     });
 }
 
@@ -78,21 +93,21 @@ bool CanvasGestures::beginPlacing(const QString &key)
     return true;
 }
 
-bool CanvasGestures::beginConnecting(const QString &key)
+bool CanvasGestures::beginConnecting(const QString &key, const QPointF &start)
 {
     const CanvasItem *item = m_canvas->items()->find(key);
-    if (!isOfGroup(item)) {
+    if (item == nullptr || !isLinkable(item->path)) {
         return false;
     }
     m_ghost = {};
     m_title = item->title;
     m_icon = item->icon;
-    m_lineStart = QPointF(item->area.center().x(), item->area.bottom());
+    m_lineStart = start;
     const QString path = item->path;
-    begin(path, [this, path](const QString &target) -> Result<Addition> {
-        auto change = connectToNetwork(m_canvas->session()->castle(), path, target);
-        return change ? Result<Addition>(Addition {*change, path})
-                      : std::unexpected(change.error());
+    begin(path, [this, path](const QString &target) {
+        return linkBetween(m_canvas->session()->castle(), path, target)
+            .transform(
+                [](const Link &link) { return Addition {{describeLink(link), {}}, link.owner}; });
     });
     return true;
 }
@@ -114,12 +129,12 @@ void CanvasGestures::dim()
 {
     m_dimmed.clear();
     const QRectF visible = m_canvas->viewport()->visibleArea();
-    const auto &items = m_canvas->items()->items();
-    for (const CanvasItem &item : items) {
-        const bool isOuter = item.container.isEmpty() && item.path != m_item;
-        const bool isSource = std::ranges::any_of(items, [&](const CanvasItem &inside) {
-            return inside.container == item.key && inside.path == m_item;
-        });
+    const CanvasItem *source = m_canvas->items()->find(m_item);
+    for (const CanvasItem &item : m_canvas->items()->items()) {
+        const bool isOuter = item.container.isEmpty() && item.shape != CanvasLook::Shape::Area
+            && item.shape != CanvasLook::Shape::Frame;
+        const bool isSource
+            = source != nullptr && (item.key == source->key || item.key == source->container);
         if (isOuter && !isSource && item.area.intersects(visible) && !m_attempt(item.path)) {
             m_dimmed.append(item.area);
         }
@@ -157,7 +172,8 @@ void CanvasGestures::chooseNext(int step)
 {
     QStringList takers;
     for (const CanvasItem &item : m_canvas->items()->items()) {
-        if (isActive() && !item.path.isEmpty() && item.path != m_item && m_attempt(item.path)) {
+        if (isActive() && !item.path.isEmpty() && item.path != m_item
+            && item.shape != CanvasLook::Shape::Machine && m_attempt(item.path)) {
             takers.append(item.key);
         }
     }
@@ -179,17 +195,27 @@ void CanvasGestures::finish()
         return;
     }
     const Result<Addition> result = m_result;
-    // A host lies where it was dropped. What hangs below hosts lies there by itself, until a person
-    // arranges such things: hosts grow.
-    const auto isHost = [](const QString &path) { return itemKindAt(path) == ItemKind::Host; };
-    const bool isArranged
-        = !std::ranges::all_of(m_canvas->session()->layout().positions.keys(), isHost);
-    const bool isFree = m_item.isEmpty() && m_target.isEmpty();
-    const QPointF place = onGrid(m_at - QPointF(m_ghost.width() / 2, m_ghost.height() / 2));
+    const auto dropped = m_dropped;
+    const bool wasLine = isLine();
     cancel();
-    if (result) {
-        const bool isPut = isFree && (isArranged || isHost(result->path));
-        apply(*result, isPut ? std::optional(place) : std::nullopt);
+    if (!result) {
+        return;
+    }
+    DocumentSession *session = m_canvas->session();
+    if (dropped) {
+        apply(*dropped, *result, m_at);
+    } else if (!wasLine) {
+        if (session->change(result->change)) {
+            m_canvas->selection()->reveal(result->path);
+        }
+    } else if (const CanvasItem *target = m_canvas->items()->find(m_target)) {
+        const Link link = linkBetween(session->castle(), m_item, target->path).value();
+        m_canvas->selection()->select(link.owner);
+        if (link.kind == LinkKind::Network) {
+            session->attempt(addLink(session->castle(), link));
+        } else {
+            Q_EMIT linkDrawn(link);
+        }
     }
 }
 
@@ -201,28 +227,69 @@ void CanvasGestures::add(PaletteKind kind)
         added = addFromPalette(castle, kind);
     }
     if (added) {
-        apply(*added, {});
+        apply(kind, *added, {});
     }
 }
 
-void CanvasGestures::apply(const Addition &addition, const std::optional<QPointF> &place)
+/// A host or a network goes between the others. A card stays where it was dropped if that place is
+/// free and in its part of the diagram; else it takes its automatic place.
+DocumentSession::Places CanvasGestures::placesOf(const Addition &addition, const QPointF &at) const
 {
-    const bool canLie = itemKindAt(addition.path) != ItemKind::Group;
+    const Scene scene = m_canvas->scene();
+    const ItemKind kind = itemKindAt(addition.path).value_or(ItemKind::Castle);
     DocumentSession::Places places;
-    if (place && canLie) {
-        places.insert(addition.path, *place);
+    if (kind == ItemKind::Host || kind == ItemKind::Network) {
+        const auto shape
+            = kind == ItemKind::Host ? CanvasLook::Shape::Host : CanvasLook::Shape::Network;
+        for (const auto &[key, place] :
+            orderWith(scene, shape, addition.path, at).asKeyValueRange()) {
+            places.insert(key, place);
+        }
+        return places;
     }
-    if (!m_canvas->session()->change(addition.change, places)) {
-        return; // refused() tells
+    const CanvasItem *frame = scene.find(kKubernetesKey);
+    if (frame == nullptr || kind == ItemKind::Group) {
+        return places;
     }
-    place ? m_canvas->selection()->select(addition.path)
-          : m_canvas->selection()->reveal(addition.path);
+    QList<Occupant> cards;
+    for (const CanvasItem &item : scene.items) {
+        if (item.isFree() && item.isCard()) {
+            cards.append({item.area});
+        }
+    }
+    const QSizeF size = paletteEntry(PaletteKind::App).ghost;
+    const QRectF area(onGrid(at - QPointF(size.width(), size.height()) / 2), size);
+    const bool isOutside
+        = kind == ItemKind::Repository || kind == ItemKind::Backups || kind == ItemKind::Provider;
+    if ((isOutside ? at.y() < frame->area.top() : frame->area.contains(at))
+        && isClear({area}, cards)) {
+        places.insert(addition.path, area.topLeft());
+    }
+    return places;
+}
+
+void CanvasGestures::apply(
+    PaletteKind kind, const Addition &addition, const std::optional<QPointF> &at)
+{
+    DocumentSession *session = m_canvas->session();
+    if (kind == PaletteKind::Note || kind == PaletteKind::Frame) {
+        const PaletteEntry entry = paletteEntry(kind);
+        const QPointF middle = at.value_or(m_canvas->viewport()->visibleArea().center());
+        m_canvas->showAddition(addNote(session,
+            addition.change.name,
+            {entry.label, kind == PaletteKind::Frame ? entry.ghost : QSizeF()},
+            onGrid(middle - QPointF(entry.ghost.width(), entry.ghost.height()) / 2)));
+    } else if (session->change(
+                   addition.change, at ? placesOf(addition, *at) : DocumentSession::Places())) {
+        m_canvas->showAddition(addition.path);
+    }
 }
 
 void CanvasGestures::cancel()
 {
     if (isActive()) {
         m_attempt = {};
+        m_dropped.reset();
         m_lineStart.reset();
         m_ghost = {};
         m_dimmed.clear();

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "model/edit/gestures.h"
+#include "model/edit/links.h"
+#include "qml/workspace/documentsession.h"
 
 #include <QObject>
 #include <QPointF>
@@ -16,7 +18,7 @@ namespace castello {
 class CanvasViewModel;
 
 /// A gesture that needs a target: something from the palette is dropped, machines are placed on a
-/// host or connected to a network. Knows at every moment what would happen and why not; with the
+/// host, or a line is drawn. Knows at every moment what would happen and why not; with the
 /// mouse the target is under the pointer, with the keyboard the next one that takes it.
 class CanvasGestures : public QObject
 {
@@ -62,7 +64,8 @@ public:
 public Q_SLOTS:
     /// `key` is a machine's or group's; false when it is neither.
     bool beginPlacing(const QString &key);
-    bool beginConnecting(const QString &key);
+    /// False when no line can start at the item.
+    bool beginConnecting(const QString &key, const QPointF &start);
     void moveTo(const QPointF &scene);
     /// The next target that takes it, for the keyboard; the first one when there was none.
     void chooseNext(int step);
@@ -72,6 +75,8 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void changed();
+    /// A line was drawn that needs a host name, or a size and a mount path.
+    void linkDrawn(const castello::Link &link);
 
 private:
     /// What the gesture means for a target, by its path.
@@ -80,10 +85,14 @@ private:
     void aim(const QString &key);
     void dim();
     [[nodiscard]] QString takerAt(const QString &key) const;
-    void apply(const Addition &addition, const std::optional<QPointF> &place);
+    /// `at` is where it was dropped.
+    void apply(PaletteKind kind, const Addition &addition, const std::optional<QPointF> &at);
+    [[nodiscard]] DocumentSession::Places placesOf(
+        const Addition &addition, const QPointF &at) const;
 
     CanvasViewModel *m_canvas;
     Attempt m_attempt;
+    std::optional<PaletteKind> m_dropped;
     Result<Addition> m_result {Addition()};
     QString m_item; ///< path of what is placed or connected; empty when it comes from the palette
     QString m_title;

@@ -2,10 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/gestures/canvaskeys.h"
 
+#include "model/document/clipboard.h"
 #include "model/edit/gestures.h"
 #include "qml/canvas/gestures/canvasgestures.h"
 #include "qml/canvas/gestures/rubberband.h"
 #include "qml/canvas/models/canvasviewmodel.h"
+#include "qml/workspace/itemedits.h"
+
+#include <QAccessible>
+#include <QClipboard>
+#include <QGuiApplication>
 
 #include <cmath>
 #include <limits>
@@ -58,7 +64,8 @@ bool CanvasKeys::press(int key, Qt::KeyboardModifiers modifiers)
         return true;
     }
     if (!direction.isNull() && modifiers.testFlag(Qt::ControlModifier)) {
-        m_canvas->nudgeSelection(direction);
+        modifiers.testFlag(Qt::ShiftModifier) ? m_canvas->resizeCurrent(direction)
+                                              : m_canvas->nudgeSelection(direction);
         return true;
     }
     if (modifiers.testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier)) {
@@ -118,7 +125,8 @@ bool CanvasKeys::pressInGesture(int key)
 
 QString CanvasKeys::currentKey() const
 {
-    const QString path = m_canvas->selection()->current();
+    const QString selected = m_canvas->selection()->current();
+    const QString path = linkKindAt(selected) ? itemOf(selected) : selected;
     for (const CanvasItem &item : m_canvas->items()->items()) {
         if (!path.isEmpty() && item.path == path) {
             return item.key;
@@ -186,22 +194,77 @@ bool CanvasKeys::goOn(int step)
 
 void CanvasKeys::removeSelected()
 {
-    const QStringList paths = m_canvas->selection()->paths();
-    if (paths.isEmpty()) {
-        return;
+    if (!m_canvas->selection()->paths().isEmpty()) {
+        removeSelection(m_canvas->session(), m_canvas->selection());
     }
-    if (m_canvas->session()->attempt(removeItems(m_canvas->session()->castle(), paths))) {
-        m_canvas->selection()->clear();
+}
+
+void CanvasKeys::addItems(const Result<Additions> &added)
+{
+    if (m_canvas->session()->attempt(added)) {
+        m_canvas->showAddition(added->paths.last());
+        m_canvas->selection()->set(added->paths);
     }
 }
 
 void CanvasKeys::duplicateSelected()
 {
-    const auto added
-        = duplicateItems(m_canvas->session()->castle(), m_canvas->selection()->paths());
-    if (m_canvas->session()->attempt(added)) {
-        m_canvas->selection()->reveal(added->paths.last());
-        m_canvas->selection()->set(added->paths);
+    addItems(duplicateItems(m_canvas->session()->castle(), m_canvas->selection()->paths()));
+}
+
+bool CanvasKeys::copySelected()
+{
+    const auto yaml = copyItems(m_canvas->session()->castle(), m_canvas->selection()->paths());
+    if (!yaml) {
+        Q_EMIT m_canvas->session()->refused(yaml.error().message);
+        return false;
+    }
+    QGuiApplication::clipboard()->setText(QString::fromUtf8(*yaml));
+    return true;
+}
+
+void CanvasKeys::cutSelected()
+{
+    QStringList paths = m_canvas->selection()->paths();
+    paths.removeIf([](const QString &path) { return !isCopyable(path); });
+    if (copySelected()) {
+        m_canvas->selection()->set(paths); // what is not on the clipboard stays
+        removeSelected();
+    }
+}
+
+void CanvasKeys::paste()
+{
+    addItems(
+        pasteItems(m_canvas->session()->castle(), QGuiApplication::clipboard()->text().toUtf8()));
+}
+
+void CanvasKeys::selectNextLine()
+{
+    m_canvas->catchUp();
+    const Scene scene = m_canvas->scene();
+    const QString key = currentKey();
+    QMap<QString, QString> lines; // what is said of each, by path
+    for (const SceneLine &line : scene.lines) {
+        const CanvasItem &from = scene.items.at(line.from);
+        const CanvasItem &to = scene.items.at(line.to);
+        if (!line.path.isEmpty()
+            && (from.key == key || to.key == key || line.path.startsWith(key + u'.'))) {
+            lines.insert(line.path,
+                tr("Line from %1 to %2").arg(line.lane ? keyOf(line.path) : from.title, to.title));
+        }
+    }
+    if (lines.isEmpty()) {
+        return;
+    }
+    auto next = lines.upperBound(linkKindAt(m_canvas->selection()->current())
+            ? m_canvas->selection()->current()
+            : QString());
+    next = next == lines.end() ? lines.begin() : next;
+    m_canvas->selection()->select(next.key());
+    if (QObject *focus = QGuiApplication::focusObject()) {
+        QAccessibleAnnouncementEvent announcement(focus, next.value());
+        QAccessible::updateAccessibility(&announcement);
     }
 }
 
@@ -232,13 +295,19 @@ void CanvasKeys::stepCurrent(int step)
 
 void CanvasKeys::renameCurrent()
 {
-    Q_EMIT renameWanted(m_canvas->selection()->current());
+    const QString path = m_canvas->selection()->current();
+    if (editableName(*m_canvas->session(), path)) {
+        Q_EMIT renameWanted(path);
+    } else {
+        Q_EMIT inspectorWanted();
+    }
 }
 
 void CanvasKeys::connectCurrent()
 {
     m_canvas->update();
-    if (m_canvas->gestures()->beginConnecting(currentKey())) {
+    const CanvasItem *item = m_canvas->items()->find(currentKey());
+    if (item != nullptr && m_canvas->gestures()->beginConnecting(item->key, item->area.center())) {
         m_canvas->gestures()->chooseNext(1);
     }
 }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/edit/gestures.h"
+
 #include <QObject>
 #include <QPointF>
 #include <QtQml/qqmlregistration.h>
@@ -21,13 +23,19 @@ public:
     explicit CanvasKeys(CanvasViewModel *canvas);
 
     /// Arrows walk to the next item, with Shift adding it to the selection, with Ctrl moving what
-    /// is selected; Tab goes through all of them, Enter inspects, Esc leaves. False when the key
-    /// means nothing here.
+    /// is selected, with both resizing a frame; Tab goes through all of them, Enter inspects, Esc
+    /// leaves. False when the key means nothing here.
     Q_INVOKABLE bool press(int key, Qt::KeyboardModifiers modifiers);
 
 public Q_SLOTS:
     void removeSelected();
     void duplicateSelected();
+    /// As YAML. Returns false if nothing of the selection can be copied.
+    bool copySelected();
+    void cutSelected();
+    void paste();
+    /// Selects the next line of the current item that can be removed.
+    void selectNextLine();
     void selectAll();
     void stepCurrent(int step);
     void renameCurrent();
@@ -48,6 +56,7 @@ private:
     [[nodiscard]] bool goOn(int step);
     [[nodiscard]] QString currentKey() const;
     void select(const QString &key);
+    void addItems(const Result<Additions> &added);
 
     CanvasViewModel *m_canvas;
 };

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/gestures/itemdrag.h"
 
-#include "qml/canvas/scene/scenemetrics.h"
+#include "model/base/text.h"
+#include "qml/diagram/layout/metrics.h"
 
 #include <array>
 #include <cmath>
@@ -52,69 +53,85 @@ std::optional<Alignment> alignment(
 
 } // namespace
 
-void ItemDrag::begin(const QStringList &keys)
+ItemDrag::ItemDrag(Scene scene, CanvasLayout layout, QStringList keys, Kind kind)
+    : m_scene(std::move(scene))
+    , m_before(layout)
+    , m_layout(std::move(layout))
+    , m_keys(std::move(keys))
+    , m_kind(kind)
+    , m_first(*m_scene.find(m_keys.first()))
+{ }
+
+QString ItemDrag::name() const
 {
-    cancel();
-    m_keys = keys;
-    m_moved = {};
-    m_others.clear();
-    if (const CanvasItem *first = m_items->find(keys.value(0))) {
-        m_start = first->area;
+    if (m_kind == Kind::Resize) {
+        return Text::tr("Resize %1", "undo").arg(m_first.title);
     }
-    for (const CanvasItem &item : m_items->items()) {
-        if (item.isFree() && !keys.contains(item.key)) {
-            m_others.append(item.area);
-        }
-    }
+    return m_keys.size() == 1 ? Text::tr("Move %1", "undo").arg(m_first.title)
+                              : Text::tr("Move %Ln item(s)", "undo", int(m_keys.size()));
 }
 
 QPointF ItemDrag::aligned(const QPointF &distance)
 {
-    const QRectF wanted = m_start.translated(distance);
-    const auto across = alignment(linesAcross(wanted), m_others, linesAcross);
-    const auto down = alignment(linesDown(wanted), m_others, linesDown);
+    QList<QRectF> others {m_first.area}; // so that it can be put back
+    for (const CanvasItem &item : std::as_const(m_scene.items)) {
+        if (item.isFree() && !m_keys.contains(item.key)) {
+            others.append(item.area);
+        }
+    }
+    const QRectF wanted = m_first.area.translated(distance);
+    const auto across = alignment(linesAcross(wanted), others, linesAcross);
+    const auto down = alignment(linesDown(wanted), others, linesDown);
     m_verticalGuide = across ? std::optional(across->line) : std::nullopt;
     m_horizontalGuide = down ? std::optional(down->line) : std::nullopt;
     const double x = across ? wanted.left() + across->shift : snappedToGrid(wanted.left());
     const double y = down ? wanted.top() + down->shift : snappedToGrid(wanted.top());
-    return QPointF(x, y) - m_start.topLeft();
+    return QPointF(x, y) - m_first.area.topLeft();
 }
 
-void ItemDrag::moveTo(const QPointF &distance)
+bool ItemDrag::moveTo(const QPointF &distance)
 {
-    if (!isActive()) {
-        return;
-    }
-    const QPointF target = aligned(distance);
-    if (target != m_moved) {
-        m_items->moveBy(QSet<QString>(m_keys.cbegin(), m_keys.cend()), target - m_moved);
-        m_moved = target;
-    }
-}
-
-QHash<QString, QPointF> ItemDrag::finish()
-{
-    QHash<QString, QPointF> places;
-    if (!m_moved.isNull()) {
+    CanvasLayout layout = m_before;
+    if (m_kind == Kind::Resize) {
+        layout.notes[m_first.key].frameSize
+            = QSizeF(snappedToGrid(m_first.area.width() + distance.x()),
+                snappedToGrid(m_first.area.height() + distance.y()))
+                  .expandedTo({kGrid, kGrid});
+    } else if (!m_first.isFree()) {
+        const bool isHost = m_first.shape == CanvasLook::Shape::Host;
+        m_ghost = m_first.area.translated(isHost ? distance.x() : 0, isHost ? 0 : distance.y());
+        layout.positions.insert(orderWith(m_scene, m_first.shape, m_first.key, m_ghost.center()));
+    } else if (const QPointF shift = aligned(distance); !shift.isNull()) {
         for (const QString &key : std::as_const(m_keys)) {
-            if (const CanvasItem *item = m_items->find(key)) {
-                places.insert(key, item->area.topLeft());
-            }
+            layout.positions.insert(key, m_scene.find(key)->area.topLeft() + shift);
         }
     }
-    m_keys.clear();
-    m_verticalGuide.reset();
-    m_horizontalGuide.reset();
-    return places;
+    return std::exchange(m_layout, layout) != layout;
 }
 
-void ItemDrag::cancel()
+QHash<QString, QPointF> orderWith(
+    const Scene &scene, CanvasLook::Shape shape, const QString &key, const QPointF &at)
 {
-    if (isActive() && !m_moved.isNull()) {
-        m_items->moveBy(QSet<QString>(m_keys.cbegin(), m_keys.cend()), -m_moved);
-        m_moved = {};
+    const bool isHost = shape == CanvasLook::Shape::Host;
+    const auto along = [isHost](const QPointF &point) { return isHost ? point.x() : point.y(); };
+    QMultiMap<double, QString> before;
+    for (const CanvasItem &item : scene.items) {
+        if (item.shape == shape) {
+            before.insert(along(item.area.center()), item.key);
+        }
     }
-    [[maybe_unused]] const auto places = finish();
+    QMultiMap<double, QString> after = before;
+    after.removeIf([&key](const auto &entry) { return entry.value() == key; });
+    after.insert(along(at), key);
+
+    QHash<QString, QPointF> places;
+    if (after.size() > 1 && after.values() != before.values()) {
+        for (const QString &other : std::as_const(after)) {
+            const auto rank = double(places.size());
+            places.insert(other, isHost ? QPointF(rank, 0) : QPointF(0, rank));
+        }
+    }
+    return places;
 }
 
 } // namespace castello

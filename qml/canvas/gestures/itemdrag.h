@@ -2,30 +2,30 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "qml/canvas/models/canvasitemsmodel.h"
-
-#include <optional>
+#include "qml/diagram/scene.h"
+#include "qml/workspace/canvaslayout.h"
 
 namespace castello {
 
-/// Moving items that lie on the canvas: they follow the pointer on the grid, or on the lines of
-/// what lies there already. Only the model's items move; the caller makes it a step of undo.
+/// A drag as the layout that it would give. Cards follow the pointer on the grid, or on the lines
+/// of other cards. A host or a network changes its place among its kind.
 class ItemDrag
 {
 public:
-    explicit ItemDrag(CanvasItemsModel *items)
-        : m_items(items)
-    { }
+    enum class Kind { Move, Resize };
 
-    /// `keys` are free items; the first one is under the pointer.
-    void begin(const QStringList &keys);
-    [[nodiscard]] bool isActive() const { return !m_keys.isEmpty(); }
-    /// `distance` is what the pointer moved since begin(), in scene units.
-    void moveTo(const QPointF &distance);
-    /// Where the items are now, by key; ends the drag.
-    [[nodiscard]] QHash<QString, QPointF> finish();
-    void cancel();
+    /// The first key is of the item under the pointer.
+    ItemDrag(Scene scene, CanvasLayout layout, QStringList keys, Kind kind = Kind::Move);
 
+    /// `distance` is how far the pointer has moved, in scene units. Returns whether that changes
+    /// the layout.
+    bool moveTo(const QPointF &distance);
+
+    [[nodiscard]] const CanvasLayout &layout() const { return m_layout; }
+    /// Translated, for the undo list.
+    [[nodiscard]] QString name() const;
+    /// The outline of a host or a network at the pointer; else null.
+    [[nodiscard]] QRectF ghost() const { return m_ghost; }
     /// The line of other items on which the dragged ones lie now, if any.
     [[nodiscard]] std::optional<double> verticalGuide() const { return m_verticalGuide; }
     [[nodiscard]] std::optional<double> horizontalGuide() const { return m_horizontalGuide; }
@@ -33,13 +33,20 @@ public:
 private:
     [[nodiscard]] QPointF aligned(const QPointF &distance);
 
-    CanvasItemsModel *m_items;
+    Scene m_scene; ///< when the drag began
+    CanvasLayout m_before;
+    CanvasLayout m_layout;
     QStringList m_keys;
-    QRectF m_start; ///< the first item's area when the drag began
-    QPointF m_moved;
-    QList<QRectF> m_others;
+    Kind m_kind;
+    CanvasItem m_first;
+    QRectF m_ghost;
     std::optional<double> m_verticalGuide;
     std::optional<double> m_horizontalGuide;
 };
+
+/// The positions that put a host or a network, which may be new, at a point among the others of its
+/// kind. Empty if it is there already.
+[[nodiscard]] QHash<QString, QPointF> orderWith(
+    const Scene &scene, CanvasLook::Shape shape, const QString &key, const QPointF &at);
 
 } // namespace castello

@@ -33,9 +33,11 @@ void RubberBand::moveTo(const QPointF &scene)
     m_to = scene;
     QStringList paths = m_keeps ? m_before : QStringList();
     for (const CanvasItem &item : m_canvas->items()->items()) {
-        // A host is meant when all of it is inside, else its machines are.
-        const bool isMeant = item.shape == CanvasLook::Shape::Host ? area().contains(item.area)
-                                                                   : area().intersects(item.area);
+        // What contains other items is meant only when all of it is inside: for a group, its whole
+        // band.
+        const bool isMeant = item.isCard() && item.shape != CanvasLook::Shape::Row
+            ? area().intersects(item.area)
+            : area().contains(item.area | item.extent);
         if (isMeant && !item.path.isEmpty() && !paths.contains(item.path)) {
             paths.append(item.path);
         }

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/models/canvasitemsmodel.h"
 
-#include "qml/canvas/painting/capacitybar.h"
-#include "qml/canvas/scene/itemtip.h"
+#include "qml/diagram/itemtip.h"
 
 #include <QMetaEnum>
 
@@ -30,15 +29,6 @@ void forEachRun(int rows, Test test, Act act)
     }
 }
 
-QVariant capacityValue(const QList<Capacity> &capacity)
-{
-    QList<CapacityBar> bars;
-    for (const Capacity &part : capacity) {
-        bars.append(CapacityBar {part});
-    }
-    return QVariant::fromValue(bars);
-}
-
 } // namespace
 
 int CanvasItemsModel::rowCount(const QModelIndex &parent) const
@@ -57,10 +47,6 @@ QVariant CanvasItemsModel::data(const QModelIndex &index, int role) const
         return item.key;
     case PathRole:
         return item.path;
-    case ShapeRole:
-        return QVariant::fromValue(item.shape);
-    case IconRole:
-        return item.icon;
     case AreaRole:
         return item.area;
     case Qt::DisplayRole:
@@ -70,26 +56,10 @@ QVariant CanvasItemsModel::data(const QModelIndex &index, int role) const
         return spokenName(item);
     case SpokenTextRole:
         return spokenText(item);
-    case LinesRole:
-        return item.lines;
-    case FirstLineRole:
-        return item.lines.value(0);
-    case SecondLineRole:
-        return secondLine(item);
-    case BadgesRole:
-        return item.badges;
-    case MarkRole:
-        return QVariant::fromValue(lookOf(item.state).mark);
-    case ToneRole:
-        return QVariant::fromValue(lookOf(item.state).tone);
-    case DashedRole:
-        return lookOf(item.state).isDashed;
-    case ProblemRole:
-        return QVariant::fromValue(item.problem);
     case CountRole:
         return item.count.value_or(-1);
-    case CapacityRole:
-        return capacityValue(item.capacity);
+    case CounterAreaRole:
+        return item.counterArea();
     case SelectedRole:
         return isSelected(item);
     case CurrentRole:
@@ -104,22 +74,12 @@ QHash<int, QByteArray> CanvasItemsModel::roleNames() const
     return {
         {KeyRole, "key"},
         {PathRole, "path"},
-        {ShapeRole, "shape"},
-        {IconRole, "icon"},
         {AreaRole, "area"},
         {TitleRole, "title"},
         {SpokenNameRole, "spokenName"},
         {SpokenTextRole, "spokenText"},
-        {LinesRole, "lines"},
-        {FirstLineRole, "firstLine"},
-        {SecondLineRole, "secondLine"},
-        {BadgesRole, "badges"},
-        {MarkRole, "mark"},
-        {ToneRole, "tone"},
-        {DashedRole, "dashed"},
-        {ProblemRole, "problem"},
         {CountRole, "count"},
-        {CapacityRole, "capacity"},
+        {CounterAreaRole, "counterArea"},
         {SelectedRole, "selected"},
         {CurrentRole, "current"},
     };
@@ -141,8 +101,10 @@ void CanvasItemsModel::setItems(const QList<CanvasItem> &items)
         endResetModel();
         return;
     }
-    removeGone(items);
-    insertNew(items);
+    if (!std::ranges::equal(m_items, items, {}, &CanvasItem::key, &CanvasItem::key)) {
+        removeGone(items);
+        insertNew(items);
+    }
     updateKept(items);
 }
 
@@ -221,24 +183,8 @@ void CanvasItemsModel::setState(const QString &key, ItemState state)
     const int row = rowOf(key);
     if (row >= 0 && m_items.at(row).state != state) {
         m_items[row].state = state;
-        Q_EMIT dataChanged(index(row),
-            index(row),
-            {MarkRole, ToneRole, DashedRole, SecondLineRole, SpokenTextRole});
+        Q_EMIT dataChanged(index(row), index(row), {SpokenTextRole});
     }
-}
-
-void CanvasItemsModel::moveBy(const QSet<QString> &keys, const QPointF &distance)
-{
-    const auto moves = [&](int row) {
-        const CanvasItem &item = m_items.at(row);
-        return keys.contains(item.key) || keys.contains(item.container);
-    };
-    forEachRun(int(m_items.size()), moves, [&](int first, int last) {
-        for (int row = first; row <= last; ++row) {
-            m_items[row].area.translate(distance);
-        }
-        Q_EMIT dataChanged(index(first), index(last), {AreaRole});
-    });
 }
 
 void CanvasItemsModel::renumber()

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "qml/canvas/scene/canvasitem.h"
+#include "qml/diagram/scene.h"
 
 #include <QAbstractListModel>
 #include <QHash>
 #include <QSet>
+#include <QtQml/qqmlregistration.h>
 
 namespace castello {
 
@@ -21,22 +22,12 @@ public:
     enum Role {
         KeyRole = Qt::UserRole + 1,
         PathRole,
-        ShapeRole,
-        IconRole,
         AreaRole,
         TitleRole,
         SpokenNameRole,
         SpokenTextRole,
-        LinesRole,
-        FirstLineRole,
-        SecondLineRole,
-        BadgesRole,
-        MarkRole,
-        ToneRole,
-        DashedRole,
-        ProblemRole,
         CountRole, ///< −1 = cannot be stepped
-        CapacityRole,
+        CounterAreaRole,
         SelectedRole,
         CurrentRole, ///< the one that was selected last: has the keyboard's focus
     };
@@ -56,6 +47,7 @@ public:
     {
         return m_selected.contains(item.path);
     }
+    [[nodiscard]] const QSet<QString> &selectedPaths() const { return m_selected; }
     [[nodiscard]] bool isCurrent(const CanvasItem &item) const
     {
         return !m_current.isEmpty() && m_current == item.path;
@@ -65,9 +57,6 @@ public:
     void setSelection(const QStringList &paths);
     /// Of one item; no other row changes.
     void setState(const QString &key, ItemState state);
-    /// Puts items, and what is in them, at a distance from where they are; one dataChanged for
-    /// rows that follow each other.
-    void moveBy(const QSet<QString> &keys, const QPointF &distance);
 
 private:
     void removeGone(const QList<CanvasItem> &items);

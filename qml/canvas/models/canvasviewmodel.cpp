@@ -4,51 +4,26 @@
 
 #include "model/edit/gestures.h"
 #include "model/providers/providerkind.h"
-#include "qml/canvas/scene/itemtip.h"
-#include "qml/canvas/scene/scenebuilder.h"
-#include "qml/canvas/scene/scenemetrics.h"
+#include "qml/canvas/models/hittest.h"
+#include "qml/diagram/drawing/diagramcolors.h"
+#include "qml/diagram/itemtip.h"
+#include "qml/diagram/layout/metrics.h"
+#include "qml/diagram/scenebuilder.h"
+#include "qml/theme/theme.h"
+#include "qml/workspace/pendingedits.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace castello {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr double kZoomStep = 1.25;
-constexpr double kConnectorSide = 16;
-constexpr double kLegendRoom = 38; // pixels above the drawing
-
-/// What lies above what, where items overlap.
-int stacking(CanvasLook::Shape shape)
-{
-    switch (shape) {
-    case CanvasLook::Shape::Host:
-        return 0;
-    case CanvasLook::Shape::Network:
-        return 1;
-    case CanvasLook::Shape::Service:
-        return 2;
-    case CanvasLook::Shape::GroupHeader:
-    case CanvasLook::Shape::Machine:
-    case CanvasLook::Shape::Endpoint:
-        return 3;
-    }
-    return 0;
-}
-
-/// What connections are pulled from; empty for what has none.
-QRectF connectorOf(const CanvasItem &item)
-{
-    const bool isOfGroup
-        = item.shape == CanvasLook::Shape::Machine || item.shape == CanvasLook::Shape::GroupHeader;
-    if (!isOfGroup || item.path.isEmpty()) {
-        return {};
-    }
-    const QPointF middle(item.area.center().x(), item.area.bottom());
-    return {middle - QPointF(kConnectorSide, kConnectorSide) / 2,
-        QSizeF(kConnectorSide, kConnectorSide)};
-}
+constexpr double kConnectorReach = 8; // pixels
+constexpr double kConnectorZoom = 0.35; // from farther away, a connector would cover its card
 
 } // namespace
 
@@ -66,7 +41,7 @@ CanvasViewModel::CanvasViewModel(
     connect(&m_update, &QTimer::timeout, this, [this] {
         if (!m_isOutdated) {
             Q_EMIT statesChanged();
-        } else if (!m_drag.isActive()) { // what a person holds is not pulled out of their hand
+        } else if (!isDragging()) { // what a person holds is not pulled out of their hand
             update();
         }
     });
@@ -91,66 +66,103 @@ CanvasViewModel::CanvasViewModel(
         m_isUntouched &= m_selection->paths().isEmpty();
     });
     connect(&m_viewport, &CanvasViewport::sizeChanged, this, [this] {
-        if (m_isUntouched && m_viewport.isAtFirstView()) {
-            showFirstView();
+        if (m_isUntouched && m_viewport.isFitted()) {
+            zoomToFit();
         }
     });
+    connect(Theme::instance(), &Theme::changed, this, &CanvasViewModel::flowsChanged);
+    connect(Theme::instance(), &Theme::changed, this, &CanvasViewModel::statesChanged);
     update();
 }
 
 QRectF CanvasViewModel::bounds() const
 {
-    QRectF bounds;
-    for (const CanvasItem &item : m_items.items()) {
-        bounds |= item.area;
-    }
-    return bounds;
+    return scene().bounds();
 }
 
-QList<CanvasViewModel::Line> CanvasViewModel::lines() const
+QList<FlowSwitch> CanvasViewModel::flowSwitches() const
 {
-    QList<Line> lines;
-    for (const CanvasEdge &edge : m_edges) {
-        const CanvasItem *from = m_items.find(edge.from);
-        const CanvasItem *to = m_items.find(edge.to);
-        if (from != nullptr && to != nullptr) {
-            lines.append({edgeLine(edge, from->area, to->area), edge.tone, edge.isDashed});
-        }
+    using enum CanvasLook::Flow;
+    const DiagramColors colors(Theme::instance()->isDark());
+    QList<FlowSwitch> switches;
+    for (const CanvasLook::Flow flow : {Traffic, GitOps, Storage, Networks}) {
+        switches.append({int(flow),
+            titleOf(flow),
+            m_flows.testFlag(flow),
+            colors.ink(hueOf(flow)),
+            colors.tint(hueOf(flow))});
     }
-    return lines;
+    return switches;
+}
+
+void CanvasViewModel::toggleFlow(int flow)
+{
+    m_flows ^= CanvasLook::Flow(flow);
+    Q_EMIT flowsChanged();
 }
 
 QString CanvasViewModel::itemAt(const QPointF &scene) const
 {
-    const CanvasItem *top = nullptr;
-    for (const CanvasItem &item : m_items.items()) {
-        if (item.area.contains(scene)
-            && (top == nullptr || stacking(item.shape) >= stacking(top->shape))) {
-            top = &item;
-        }
-    }
-    return top == nullptr ? QString() : top->key;
+    const Scene all = this->scene();
+    const CanvasItem *item = itemUnder(all, scene);
+    return item == nullptr ? QString() : item->key;
+}
+
+QString CanvasViewModel::lineAt(const QPointF &scene) const
+{
+    return lineUnder(this->scene(), m_flows, scene, reach(5));
 }
 
 QString CanvasViewModel::tipAt(const QPointF &scene) const
 {
     const CanvasItem *item = m_items.find(itemAt(scene));
-    return item == nullptr ? QString() : itemTip(*item);
+    return item == nullptr || item->key == kKubernetesKey ? QString() : itemTip(*item);
 }
 
-QString CanvasViewModel::connectorAt(const QPointF &scene) const
+QList<QPointF> CanvasViewModel::connectorsNear(const QPointF &scene) const
 {
-    const auto &items = m_items.items();
-    const auto it = std::ranges::find_if(
-        items, [&](const CanvasItem &item) { return connectorOf(item).contains(scene); });
-    return it == items.end() ? QString() : it->key;
+    const Scene all = this->scene();
+    const CanvasItem *item = connectorUnder(all, scene, reach(kConnectorReach));
+    item = item != nullptr ? item : itemUnder(all, scene);
+    return item != nullptr && m_viewport.zoom() >= kConnectorZoom ? connectorsOf(*item)
+                                                                  : QList<QPointF>();
 }
 
-QRectF CanvasViewModel::connectorNear(const QPointF &scene) const
+void CanvasViewModel::clickAt(const QPointF &scene, Qt::KeyboardModifiers modifiers)
 {
-    const QString at = connectorAt(scene);
-    const CanvasItem *item = m_items.find(at.isEmpty() ? itemAt(scene) : at);
-    return item == nullptr ? QRectF() : connectorOf(*item);
+    if (const QString line = lineAt(scene); !line.isEmpty()) {
+        m_selection->select(line);
+    } else {
+        click(itemAt(scene), modifiers);
+    }
+}
+
+void CanvasViewModel::beginGestureAt(const QPointF &scene, Qt::KeyboardModifiers modifiers)
+{
+    const Scene all = this->scene();
+    const auto frame = std::ranges::find_if(all.items, [&](const CanvasItem &item) {
+        return item.shape == CanvasLook::Shape::Frame
+            && (item.area.bottomRight() - scene).manhattanLength() < reach(20);
+    });
+    if (frame != all.items.cend()) { // also where a card covers its corner
+        m_drag.emplace(all, m_session->layout(), QStringList {frame->key}, ItemDrag::Kind::Resize);
+        Q_EMIT dragged();
+        return;
+    }
+    const CanvasItem *connector = m_viewport.zoom() >= kConnectorZoom
+        ? connectorUnder(all, scene, reach(kConnectorReach))
+        : nullptr;
+    const CanvasItem *item = connector != nullptr ? connector : itemUnder(all, scene);
+    if (item != nullptr && (connector != nullptr || modifiers.testFlag(Qt::ShiftModifier))
+        && m_gestures->beginConnecting(item->key, scene)) {
+        return;
+    }
+    if (item == nullptr || item->shape == CanvasLook::Shape::Area
+        || (item->shape == CanvasLook::Shape::Host && scene.y() > item->area.top() + kHostHeader)) {
+        m_rubberBand->begin(scene, modifiers);
+    } else if (!beginDrag(item->key)) {
+        m_gestures->beginPlacing(item->key);
+    }
 }
 
 void CanvasViewModel::click(const QString &key, Qt::KeyboardModifiers modifiers)
@@ -169,86 +181,15 @@ void CanvasViewModel::click(const QString &key, Qt::KeyboardModifiers modifiers)
     }
 }
 
-QList<const CanvasItem *> CanvasViewModel::selectedFreeItems() const
-{
-    QList<const CanvasItem *> found;
-    for (const CanvasItem &item : m_items.items()) {
-        if (item.isFree() && m_selection->contains(item.path)) {
-            found.append(&item);
-        }
-    }
-    return found;
-}
-
-bool CanvasViewModel::beginDrag(const QString &key)
-{
-    const CanvasItem *item = m_items.find(key);
-    if (item == nullptr || !item->isFree()) {
-        return false;
-    }
-    QStringList keys {key};
-    if (m_selection->contains(item->path)) {
-        for (const CanvasItem *selected : selectedFreeItems()) {
-            if (selected->key != key) {
-                keys.append(selected->key);
-            }
-        }
-    } else {
-        m_selection->select(item->path);
-    }
-    m_drag.begin(keys);
-    Q_EMIT dragged();
-    return true;
-}
-
-void CanvasViewModel::dragBy(const QPointF &distance)
-{
-    m_drag.moveTo(distance);
-    Q_EMIT dragged();
-    Q_EMIT linesChanged();
-}
-
-void CanvasViewModel::endDrag()
-{
-    move(m_drag.finish());
-    scheduleUpdate();
-    Q_EMIT dragged();
-}
-
-void CanvasViewModel::cancelDrag()
-{
-    m_drag.cancel();
-    scheduleUpdate();
-    Q_EMIT dragged();
-    Q_EMIT linesChanged();
-}
-
 bool CanvasViewModel::cancelGesture()
 {
-    const bool isOn = m_drag.isActive() || m_gestures->isActive() || m_rubberBand->isActive();
-    if (m_drag.isActive()) {
+    const bool isOn = isDragging() || m_gestures->isActive() || m_rubberBand->isActive();
+    if (isDragging()) {
         cancelDrag();
     }
     m_gestures->cancel();
     m_rubberBand->cancel();
     return isOn;
-}
-
-/// One step of undo, named after what moved.
-void CanvasViewModel::move(const QHash<QString, QPointF> &places)
-{
-    if (places.isEmpty()) {
-        return;
-    }
-    DocumentSession::Places wanted;
-    for (auto it = places.cbegin(); it != places.cend(); ++it) {
-        wanted.insert(it.key(), *it);
-    }
-    const CanvasItem *only = m_items.find(places.cbegin().key());
-    const QString name = places.size() == 1 && only != nullptr
-        ? tr("Move %1", "undo").arg(only->title)
-        : tr("Move %Ln item(s)", "undo", int(places.size()));
-    m_session->place(name, wanted);
 }
 
 void CanvasViewModel::addSmallCluster()
@@ -262,7 +203,9 @@ void CanvasViewModel::stepGroup(const QString &key, int step)
     if (item == nullptr || !item->count) {
         return;
     }
-    m_session->attempt(setGroupCount(m_session->castle(), item->path, *item->count + step));
+    const Group *group = m_session->castle().findGroup(keyOf(item->path));
+    m_session->attempt(
+        setGroupCount(m_session->castle(), item->path, group != nullptr ? group->count + step : 0));
 }
 
 void CanvasViewModel::zoomIn()
@@ -275,44 +218,14 @@ void CanvasViewModel::zoomOut()
     m_viewport.zoomTo(m_viewport.zoom() / kZoomStep);
 }
 
-void CanvasViewModel::showFirstView()
-{
-    if (m_viewport.size().isEmpty()) {
-        return;
-    }
-    const double rowWidth = std::clamp(m_viewport.size().width() - kGrid, kBusWidth, 1200.0);
-    const bool wrapsOtherwise
-        = std::floor(std::exchange(m_rowWidth, rowWidth) / kGrid) != std::floor(rowWidth / kGrid);
-    if (wrapsOtherwise || m_isOutdated) {
-        build();
-    }
-    // The control planes' host, else the first thing there is.
-    const auto &items = m_items.items();
-    const auto leader = std::ranges::find(items, QStringLiteral("controlplane"), &CanvasItem::icon);
-    const CanvasItem *host = leader == items.end() ? nullptr : m_items.find(leader->container);
-    m_viewport.showFirst(bounds(), host ? host->area : items.value(0).area, kLegendRoom);
-}
-
 void CanvasViewModel::zoomToFit()
 {
-    m_viewport.fit(bounds(), legend().isEmpty() ? 0 : kLegendRoom);
+    m_viewport.fit(bounds());
 }
 
 void CanvasViewModel::resetZoom()
 {
     m_viewport.zoomTo(1);
-}
-
-void CanvasViewModel::layoutAutomatically()
-{
-    DocumentSession::Places places;
-    const auto &positions = m_session->layout().positions;
-    for (auto it = positions.cbegin(); it != positions.cend(); ++it) {
-        places.insert(it.key(), std::nullopt);
-    }
-    m_session->place(tr("Lay out automatically", "undo"), places);
-    update();
-    zoomToFit();
 }
 
 void CanvasViewModel::reveal(const QString &path)
@@ -326,20 +239,26 @@ void CanvasViewModel::reveal(const QString &path)
     }
 }
 
+void CanvasViewModel::showAddition(const QString &path)
+{
+    catchUp();
+    if (m_viewport.isFitted() && !m_viewport.visibleArea().contains(bounds())) {
+        zoomToFit();
+    }
+    m_selection->reveal(path);
+}
+
 void CanvasViewModel::scheduleUpdate()
 {
     m_isOutdated = true;
     m_update.start(0);
 }
 
-/// A run tells this hundreds of times: only the card changes, unless more of the scene hangs on it.
+/// A run tells this hundreds of times: only the card changes.
 void CanvasViewModel::takeState(const QString &machine, ItemState state)
 {
     const CanvasItem *item = m_items.find(machine);
-    const bool bringsLegend = item == nullptr || item->state == ItemState::Drawn;
-    const bool bringsLine = !bringsLegend && item->state == ItemState::Planned
-        && std::ranges::any_of(m_edges, &CanvasEdge::isDashed);
-    if (bringsLegend || bringsLine) {
+    if (item == nullptr) {
         scheduleUpdate();
         return;
     }
@@ -351,39 +270,36 @@ void CanvasViewModel::takeState(const QString &machine, ItemState state)
 
 void CanvasViewModel::catchUp()
 {
-    if (m_isOutdated && !m_drag.isActive()) {
+    if (m_isOutdated && !isDragging()) {
         update();
     }
 }
 
-// The view moves only for another castle, and for the first thing of an empty one that nobody
-// placed.
+// The view moves only for another castle, and for the first item of an empty one.
 void CanvasViewModel::update()
 {
-    m_isOutdated = true;
-    if (m_isNew || (isEmpty() && m_session->layout().positions.isEmpty())) {
-        showFirstView();
-    }
-    if (m_isOutdated) {
-        build();
-    }
-}
-
-void CanvasViewModel::build()
-{
+    const bool isFirstPicture = std::exchange(m_isNew, false) || isEmpty();
     m_update.stop();
-    m_isOutdated = m_isNew = false;
-    m_drag.cancel();
-    const Scene scene = buildScene({m_session->castle(),
-        m_session->layout(),
-        *m_live,
-        m_session->diagnostics() + m_live->findings(),
-        m_rowWidth});
-    m_edges = scene.edges;
-    m_items.setItems(scene.items);
+    m_isOutdated = false;
+    if (std::exchange(m_drag, std::nullopt)) {
+        Q_EMIT dragged();
+    }
+    const Castle &castle = m_session->castle();
+    m_pendingSummary = summaryOf(pendingEdits(castle, *m_live));
+    show(buildScene(
+        {castle, m_session->layout(), *m_live, m_session->diagnostics() + m_live->findings()}));
+    if (isFirstPicture) {
+        zoomToFit();
+    }
     Q_EMIT sceneChanged();
     Q_EMIT statesChanged();
-    Q_EMIT linesChanged();
+}
+
+void CanvasViewModel::show(const Scene &scene)
+{
+    m_lines = scene.lines;
+    m_items.setItems(scene.items);
+    Q_EMIT geometryChanged();
 }
 
 QString CanvasViewModel::providerTitle()

@@ -9,8 +9,8 @@ namespace castello {
 
 namespace {
 
-constexpr double kZoomBarRoom = 64; // pixels below what is fitted, for what floats there
-constexpr double kMargin = 24; // pixels around what is fitted or revealed
+constexpr double kControlsRoom = 54; // pixels above and below what is fitted
+constexpr double kMargin = 16; // pixels around what is fitted or revealed
 
 /// How far a range must be moved to lie within another; its start wins when it is longer.
 double distanceInto(double start, double end, double from, double to)
@@ -35,15 +35,6 @@ void CanvasViewport::setSize(const QSizeF &size)
 QRectF CanvasViewport::visibleArea() const
 {
     return {-m_pan / m_zoom, m_size / m_zoom};
-}
-
-int CanvasViewport::inkScale() const
-{
-    int scale = 1;
-    while (scale < 8 && scale < m_zoom) {
-        scale *= 2;
-    }
-    return scale;
 }
 
 QPointF CanvasViewport::toScene(const QPointF &view) const
@@ -72,39 +63,19 @@ void CanvasViewport::zoomTo(double zoom)
     zoomAbout({m_size.width() / 2, m_size.height() / 2}, zoom / m_zoom);
 }
 
-QRectF CanvasViewport::room(double above) const
-{
-    const double top = kMargin + above;
-    return {kMargin, top, m_size.width() - 2 * kMargin, m_size.height() - top - kZoomBarRoom};
-}
-
-void CanvasViewport::fit(const QRectF &scene, double above)
+void CanvasViewport::fit(const QRectF &scene)
 {
     if (m_size.isEmpty()) {
         return;
     }
     const QRectF area = scene.isEmpty() ? QRectF(0, 0, 1, 1) : scene;
-    const QRectF room = this->room(above);
-    const double zoom = std::min(room.width() / area.width(), room.height() / area.height());
-    const double allowed = std::clamp(zoom, kSmallestZoom, 1.0);
+    const QRectF room
+        = QRectF({}, m_size).adjusted(kMargin, kControlsRoom, -kMargin, -kControlsRoom);
+    const double zoom = std::clamp(
+        std::min(room.width() / area.width(), room.height() / area.height()), kSmallestZoom, 1.0);
     // Whole pixels, so that lines are crisp.
-    set((room.center() - area.center() * allowed).toPoint(), allowed);
-}
-
-void CanvasViewport::showFirst(const QRectF &scene, const QRectF &focus, double above)
-{
-    const QRectF room = this->room(above);
-    constexpr double kTooMuch = 3; // views, to scroll through
-    const bool isVast = scene.width() * scene.height() > kTooMuch * m_size.width() * m_size.height()
-        && std::min(room.width() / scene.width(), room.height() / scene.height()) <= kFarZoom;
-    if (isVast) {
-        fit(scene, above);
-    } else {
-        const QRectF middle = scene.width() <= m_size.width() ? scene : focus;
-        set(QPointF(m_size.width() / 2 - middle.center().x(), room.top() - scene.top()).toPoint(),
-            1);
-    }
-    m_isAtFirstView = true;
+    set((room.center() - area.center() * zoom).toPoint(), zoom);
+    m_isFitted = true;
 }
 
 void CanvasViewport::turnWheel(
@@ -139,7 +110,7 @@ void CanvasViewport::set(const QPointF &pan, double zoom)
 {
     if (pan != m_pan || zoom != m_zoom) {
         m_pan = pan;
-        m_isAtFirstView = false;
+        m_isFitted = false;
         if (zoom != m_zoom) {
             m_zoom = zoom;
             Q_EMIT zoomChanged();

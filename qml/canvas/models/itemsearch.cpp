@@ -3,6 +3,7 @@
 #include "qml/canvas/models/itemsearch.h"
 
 #include "model/castle/machine.h"
+#include "qml/diagram/itemtip.h"
 
 #include <QHash>
 
@@ -25,7 +26,8 @@ QStringList searchItems(const QList<CanvasItem> &items, const Castle &castle, co
     }
     QStringList paths;
     for (const CanvasItem &item : items) {
-        const QStringList told = QStringList {item.title} + item.lines + numbers.value(item.path);
+        const QStringList told
+            = QStringList {item.title} + factsOf(item) + numbers.value(item.path);
         const bool fits = std::ranges::any_of(
             told, [&text](const QString &one) { return one.contains(text, Qt::CaseInsensitive); });
         if (fits && !item.path.isEmpty() && !paths.contains(item.path)) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "qml/canvas/scene/canvasitem.h"
+#include "qml/diagram/scene.h"
 
 namespace castello {
 

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QSizeF kMachines {418, 62};
-constexpr QSizeF kService {190, 56};
+constexpr QSizeF kService {180, 54};
 
 } // namespace
 
@@ -26,7 +26,7 @@ QList<PaletteEntry> paletteEntries()
             u"host"_s,
             Text::tr("Host"),
             Text::tr("%1 that machines run on.").arg(usualKind().words().host),
-            {440, 160}},
+            {300, 160}},
         {PaletteKind::ControlPlanes,
             u"controlPlanes"_s,
             u"controlplane"_s,
@@ -130,7 +130,20 @@ QList<PaletteEntry> paletteEntries()
             Text::tr("AWS cloud"),
             Text::tr("A region where the same castle can be deployed, beside the one at home or in "
                      "its place."),
-            {440, 160}},
+            kService},
+        {PaletteKind::Note,
+            u"note"_s,
+            u"note"_s,
+            Text::tr("Note"),
+            Text::tr("A text on the diagram. It changes nothing in the cluster."),
+            {120, 42}},
+        {PaletteKind::Frame,
+            u"frame"_s,
+            u"frame"_s,
+            Text::tr("Frame"),
+            Text::tr("A labelled outline around a part of the diagram. It changes nothing in the "
+                     "cluster."),
+            {320, 200}},
     };
 }
 

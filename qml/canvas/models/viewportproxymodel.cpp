@@ -11,7 +11,7 @@ namespace castello {
 namespace {
 
 constexpr double kCell = 100;
-constexpr qsizetype kMany = 60; // items; of fewer, all have a delegate even from afar
+constexpr qsizetype kMany = 120; // items
 
 /// The cells that the view touches: at most one cell more than is in view on every side.
 QRectF cellsAround(const QRectF &view)
@@ -23,15 +23,6 @@ QRectF cellsAround(const QRectF &view)
 }
 
 } // namespace
-
-void ViewportProxyModel::setShape(CanvasLook::Shape shape)
-{
-    if (shape != m_shape) {
-        m_shape = shape;
-        Q_EMIT shapeChanged();
-        invalidateRowsFilter();
-    }
-}
 
 void ViewportProxyModel::setViewport(CanvasViewport *viewport)
 {
@@ -52,10 +43,8 @@ void ViewportProxyModel::setViewport(CanvasViewport *viewport)
 void ViewportProxyModel::look()
 {
     const QRectF cells = cellsAround(m_viewport->visibleArea());
-    const bool isNear = m_viewport->isDetailed();
-    if (cells != m_cells || isNear != m_isNear) {
+    if (cells != m_cells) {
         m_cells = cells;
-        m_isNear = isNear;
         invalidateRowsFilter();
     }
 }
@@ -67,12 +56,9 @@ bool ViewportProxyModel::filterAcceptsRow(int row, const QModelIndex &) const
         return false;
     }
     const CanvasItem &item = model->items().at(row);
-    if (item.shape != m_shape || !item.area.intersects(m_cells)) {
-        return false;
-    }
-    const bool isPainted
-        = m_shape == CanvasLook::Shape::Machine && !m_isNear && model->items().size() > kMany;
-    return !isPainted || model->isCurrent(item);
+    const bool isOneOfMany
+        = item.shape == CanvasLook::Shape::Machine && model->items().size() > kMany;
+    return (!isOneOfMany || model->isCurrent(item)) && item.area.intersects(m_cells);
 }
 
 } // namespace castello

@@ -2,132 +2,77 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "qml/canvas/painting/canvaslook.h"
+#include "qml/diagram/canvaslook.h"
 
-#include <QBasicTimer>
-#include <QColor>
+#include <QImage>
 #include <QQuickPaintedItem>
+#include <QtQml/qqmlregistration.h>
 
-/// What QML's rectangles cannot draw. `magnification` follows the zoom, so that all of it is crisp;
-/// `contentsScale` would do that with OpenGL only.
-
+/// Small pictures in the controls that float above the diagram.
 namespace castello {
 
-/// One colour, painted; the base of the others. While it cannot be seen it has no picture: there
-/// are many, and hosts are large.
-class Ink : public QQuickPaintedItem
-{
-    Q_OBJECT
-    QML_ANONYMOUS
-    Q_PROPERTY(QColor color READ color WRITE setColor NOTIFY colorChanged)
-    Q_PROPERTY(
-        double magnification READ magnification WRITE setMagnification NOTIFY magnificationChanged)
-public:
-    explicit Ink(QQuickItem *parent = nullptr);
-    [[nodiscard]] QColor color() const { return m_color; }
-    void setColor(const QColor &color);
-    [[nodiscard]] double magnification() const { return m_magnification; }
-    void setMagnification(double factor);
-
-Q_SIGNALS:
-    void colorChanged();
-    void magnificationChanged();
-
-protected:
-    void itemChange(ItemChange change, const ItemChangeData &data) override;
-    void geometryChange(const QRectF &now, const QRectF &before) override;
-
-private:
-    void sizePicture();
-
-    QColor m_color;
-    double m_magnification = 1;
-};
-
-/// The sign of a state (lookOf). The spinner turns while it can be seen: in steps, so that no frame
-/// is drawn for nothing.
-class MarkInk : public Ink
+/// The sign of a state.
+class MarkInk : public QQuickPaintedItem
 {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(castello::CanvasLook::Mark mark READ mark WRITE setMark NOTIFY markChanged)
+    Q_PROPERTY(QColor color MEMBER m_color NOTIFY changed)
+    Q_PROPERTY(int mark MEMBER m_mark NOTIFY changed)
+
 public:
-    using Ink::Ink;
-    [[nodiscard]] CanvasLook::Mark mark() const { return m_mark; }
-    void setMark(CanvasLook::Mark mark);
+    enum Sign { Plus = int(CanvasLook::Mark::Plus), Minus = int(CanvasLook::Mark::Minus) };
+    Q_ENUM(Sign)
+
+    explicit MarkInk(QQuickItem *parent = nullptr);
     void paint(QPainter *painter) override;
 
 Q_SIGNALS:
-    void markChanged();
-
-protected:
-    void itemChange(ItemChange change, const ItemChangeData &data) override;
-    void timerEvent(QTimerEvent *event) override;
+    void changed();
 
 private:
-    void turnIfSpinner();
-
-    CanvasLook::Mark m_mark = CanvasLook::Mark::None;
-    QBasicTimer m_turn;
+    QColor m_color;
+    int m_mark = 0; ///< a CanvasLook::Mark
 };
 
 /// A glyph of resources/icons.
-class IconInk : public Ink
+class IconInk : public QQuickPaintedItem
 {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(QString icon READ icon WRITE setIcon NOTIFY iconChanged)
+    Q_PROPERTY(QColor color MEMBER m_color NOTIFY changed)
+    Q_PROPERTY(QString icon MEMBER m_icon NOTIFY changed)
+
 public:
-    using Ink::Ink;
-    [[nodiscard]] const QString &icon() const { return m_icon; }
-    void setIcon(const QString &icon);
+    explicit IconInk(QQuickItem *parent = nullptr);
     void paint(QPainter *painter) override;
 
 Q_SIGNALS:
-    void iconChanged();
+    void changed();
 
 private:
+    QColor m_color;
     QString m_icon;
 };
 
-/// The border of what does not exist yet.
-class DashedFrame : public Ink
+/// The diagram of an example, scaled down.
+class ExampleInk : public QQuickPaintedItem
 {
     Q_OBJECT
     QML_ELEMENT
-public:
-    using Ink::Ink;
-    void paint(QPainter *painter) override;
-};
+    Q_PROPERTY(QString name MEMBER m_name NOTIFY changed)
+    Q_PROPERTY(bool isDark MEMBER m_isDark NOTIFY changed)
 
-/// A square or a disc with “!” or “i” on it.
-class ProblemInk : public Ink
-{
-    Q_OBJECT
-    QML_ELEMENT
-    Q_PROPERTY(
-        castello::CanvasLook::Problem problem MEMBER m_problem NOTIFY problemChanged REQUIRED)
-    Q_PROPERTY(QColor signColor MEMBER m_signColor NOTIFY problemChanged)
 public:
-    explicit ProblemInk(QQuickItem *parent = nullptr);
+    explicit ExampleInk(QQuickItem *parent = nullptr);
     void paint(QPainter *painter) override;
 
 Q_SIGNALS:
-    void problemChanged();
+    void changed();
 
 private:
-    CanvasLook::Problem m_problem = CanvasLook::Problem::None;
-    QColor m_signColor;
-};
-
-/// The planned part of a capacity bar.
-class Hatching : public Ink
-{
-    Q_OBJECT
-    QML_ELEMENT
-public:
-    using Ink::Ink;
-    void paint(QPainter *painter) override;
+    QString m_name;
+    bool m_isDark = false;
+    QImage m_image; ///< made when it is first painted
 };
 
 } // namespace castello

@@ -3,6 +3,8 @@
 #include "qml/canvas/painting/legend.h"
 
 #include "model/base/text.h"
+#include "qml/diagram/drawing/diagramcolors.h"
+#include "qml/theme/theme.h"
 
 #include <QLocale>
 #include <QMap>
@@ -21,7 +23,8 @@ QList<LegendEntry> legendOf(const QList<CanvasItem> &items)
     for (auto it = counts.cbegin(); it != counts.cend(); ++it) {
         const QString text = Text::tr("%1 %2", "how many machines are in a state: 3 running")
                                  .arg(QLocale().toString(*it), toText(it.key()));
-        entries.append({lookOf(it.key()), text});
+        const StateLook look = lookOf(it.key());
+        entries.append({look, DiagramColors(Theme::instance()->isDark()).tone(look.tone), text});
     }
     return entries;
 }

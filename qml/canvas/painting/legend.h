@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "qml/canvas/scene/canvasitem.h"
+#include "qml/diagram/scene.h"
 
 #include <QtQml/qqmlregistration.h>
 
@@ -13,23 +13,25 @@ class LegendEntry
 {
     Q_GADGET
     QML_VALUE_TYPE(legendEntry)
-    Q_PROPERTY(castello::CanvasLook::Mark mark READ mark CONSTANT)
-    Q_PROPERTY(castello::CanvasLook::Tone tone READ tone CONSTANT)
+    Q_PROPERTY(int mark READ mark CONSTANT)
+    Q_PROPERTY(QColor color READ color CONSTANT)
     Q_PROPERTY(QString text READ text CONSTANT)
 public:
     LegendEntry() = default;
-    LegendEntry(const StateLook &look, QString text)
+    LegendEntry(const StateLook &look, QColor color, QString text)
         : m_look(look)
+        , m_color(color)
         , m_text(std::move(text))
     { }
 
-    [[nodiscard]] CanvasLook::Mark mark() const { return m_look.mark; }
-    [[nodiscard]] CanvasLook::Tone tone() const { return m_look.tone; }
+    [[nodiscard]] int mark() const { return int(m_look.mark); }
+    [[nodiscard]] QColor color() const { return m_color; }
     [[nodiscard]] const QString &text() const { return m_text; } ///< “3 running”
     friend bool operator==(const LegendEntry &, const LegendEntry &) = default;
 
 private:
     StateLook m_look;
+    QColor m_color;
     QString m_text;
 };
 

@@ -18,7 +18,7 @@ void MinimapInk::setCanvas(CanvasViewModel *canvas)
 {
     m_canvas = canvas;
     const auto repaint = [this] { update(); };
-    connect(canvas, &CanvasViewModel::linesChanged, this, repaint);
+    connect(canvas, &CanvasViewModel::geometryChanged, this, repaint);
     connect(canvas->viewport(), &CanvasViewport::changed, this, repaint);
     Q_EMIT canvasChanged();
 }
@@ -45,7 +45,7 @@ void MinimapInk::paint(QPainter *painter)
     }
     const QTransform map = toMap();
     for (const CanvasItem &item : m_canvas->items()->items()) {
-        if (item.isFree()) {
+        if (item.shape == CanvasLook::Shape::Host || item.shape == CanvasLook::Shape::Service) {
             painter->fillRect(map.mapRect(item.area), m_itemColor);
         }
     }

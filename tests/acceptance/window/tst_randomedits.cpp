@@ -5,7 +5,6 @@
 #include "app/panels/canvas/canvasview.h"
 #include "app/panels/text/texteditor.h"
 #include "app/window/workbench.h"
-#include "qml/canvas/scene/scenemetrics.h"
 #include "tests/acceptance/window/randomhand.h"
 #include "tests/support/timeouts.h"
 
@@ -149,7 +148,6 @@ bool TestRandomEdits::isDrawnAsItIs()
     QCoreApplication::processEvents();
     CanvasViewModel fresh(&workspace->session, &workspace->selection, &workspace->live);
     auto *canvas = m_driver->window().findChild<CanvasView *>();
-    fresh.viewport()->setSize({canvas->viewModel()->rowWidth() + kGrid, 600});
     return canvas->viewModel()->items()->items() == fresh.items()->items();
 }
 

@@ -85,12 +85,15 @@ void TestWindowKeyboard::placesAndMovesOnTheCanvas()
     m_driver->key(Qt::Key_Return);
     QCOMPARE(worker().hosts, (QList<HostRef> {{u"home"_s, u"pve"_s}}));
     m_driver->key(Qt::Key_Escape);
-    m_driver->tabToItem(u"providers.home.hosts.pve"_s);
-    const QString path = u"providers.home.hosts.pve"_s;
-    m_driver->key(Qt::Key_Right, Qt::ControlModifier);
+    m_driver->tabTo(u"paletteTile.note"_s);
+    m_driver->key(Qt::Key_Return);
+    m_driver->key(Qt::Key_Escape); // to the canvas
+    const QString path = u"notes.1"_s;
     const QPointF before = workspace().session.layout().positions.value(path);
-    m_driver->key(Qt::Key_Right, Qt::ControlModifier);
-    QVERIFY(workspace().session.layout().positions.value(path).x() > before.x());
+    m_driver->key(Qt::Key_Left, Qt::ControlModifier);
+    QVERIFY(workspace().session.layout().positions.value(path) != before);
+    m_driver->key(Qt::Key_Delete);
+    QVERIFY(workspace().session.layout().notes.isEmpty());
 }
 
 void TestWindowKeyboard::connectsMachinesToTheNetwork()

@@ -3,9 +3,10 @@
 //
 // castello-pictures FILE.png WIDTHxHEIGHT light|dark MACHINES [PANEL...]: the main window with the
 // sample castle as a picture, for the documentation and for looking at (./dev screenshots). With
-// MACHINES above 0 the castle is being rehearsed, and so many of its machines run. The last PANEL
-// may be `provider:STAGE`: then it is a picture of the dialog that connects to the lab instead, see
-// providerpicture.h; or `drill:during` or `drill:after`, of a control plane that crashes.
+// CASTELLO_EXAMPLE set it shows that example instead. With MACHINES above 0 the castle is being
+// rehearsed, and so many of its machines run. The last PANEL may be `provider:STAGE`: then it is a
+// picture of the dialog that connects to the lab instead, see providerpicture.h; or `drill:during`
+// or `drill:after`, of a control plane that crashes.
 #include "app/startup.h"
 #include "app/widgets/messagearea.h"
 #include "app/widgets/style/appstyle.h"
@@ -13,6 +14,7 @@
 #include "app/window/workbench.h"
 #include "app/workspace.h"
 #include "model/castle/machine.h"
+#include "qml/canvas/models/examples.h"
 #include "qml/theme/theme.h"
 #include "tests/app/providers/proxmox/providerpicture.h"
 
@@ -97,7 +99,12 @@ int main(int argc, char *argv[])
     const QStringList size = words.at(2).split(u'x');
     window.resize(size.value(0).toInt(), size.value(1).toInt());
     window.show();
-    window.openSample();
+    const QString example = qEnvironmentVariable("CASTELLO_EXAMPLE");
+    if (example.isEmpty()) {
+        window.openSample();
+    } else if (!window.openFile(exampleFile(example))) {
+        return 1;
+    }
     const int machines = words.at(4).toInt();
     if (machines > 0 && !rehearseUntil(window.workspace(), machines)) {
         return 1;

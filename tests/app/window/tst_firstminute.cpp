@@ -125,7 +125,7 @@ private Q_SLOTS:
         click(u"deployButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(see(u"consentGo"_s), kLong);
         CASTELLO_SAYS(see<QLabel>(u"consentSum"_s)->text(),
-            u"Machines: 6 to create.\nServices: Flux is installed");
+            u"Machines: 8 to create.\nServices: Flux is installed");
         for (const QLabel *label : see(u"consentDialog"_s)->findChildren<QLabel *>()) {
             QVERIFY2(!label->text().contains(u"github.com") || label->text().contains(u"stand-in"),
                 qPrintable(label->text()));
@@ -133,7 +133,7 @@ private Q_SLOTS:
         click(u"consentGo"_s);
         QTRY_VERIFY_WITH_TIMEOUT(see(u"runProgress"_s), kLong);
         QVERIFY(workspace().session.attempt(
-            setGroupCount(workspace().session.castle(), u"groups.worker"_s, 4)));
+            setGroupCount(workspace().session.castle(), u"groups.worker"_s, 6)));
         awaitHealth();
         QVERIFY(m_clicks <= 3);
     }

@@ -242,13 +242,11 @@ void TestKeyboard::renameEditsTheName()
     press(Qt::Key_F2);
     auto *name = qobject_cast<QLineEdit *>(QApplication::focusWidget());
     QVERIFY(name);
-    QCOMPARE(name->objectName(), u"field.name"_s);
+    QCOMPARE(name->objectName(), u"nameEditor"_s);
     QCOMPARE(name->selectedText(), u"worker"_s);
     QTest::keyClicks(name, u"wor"_s);
     press(Qt::Key_Escape);
-    QCOMPARE(name->text(), u"worker"_s);
-    QVERIFY(name->hasFocus());
-    press(Qt::Key_Escape);
+    QVERIFY(m_window->workspace()->session.castle().findGroup(u"worker"_s));
     QVERIFY(canvas()->hasFocus());
     press(Qt::Key_Return);
     QCOMPARE(place(), u"inspector"_s);

@@ -149,7 +149,7 @@ void TestMainWindow::deployIsSeenInTheMenuToo()
 void TestMainWindow::theFirstStartShowsTheSampleReadyToRehearse()
 {
     m_stage->window->begin({});
-    QCOMPARE(m_stage->window->workspace()->session.castle().name, u"tazlab"_s);
+    QCOMPARE(m_stage->window->workspace()->session.castle().name, u"homelab"_s);
     QVERIFY(m_stage->window->findChild<QWidget *>(u"sampleBanner"_s));
     QVERIFY(m_stage->window->findChild<QToolButton *>(u"deployButton"_s)->isEnabled());
     QVERIFY(m_stage->window->workspace()->session.path().isEmpty());
@@ -240,8 +240,9 @@ void TestMainWindow::anEmptyFileIsOpenedAgain()
 void TestMainWindow::theEmptyCanvasOffersTheSample()
 {
     QVERIFY(m_stage->window->workspace()->session.castle().groups.isEmpty());
-    Q_EMIT m_stage->window->findChild<Workbench *>()->canvas()->viewModel()->sampleWanted();
-    QCOMPARE(m_stage->window->workspace()->session.castle().name, u"tazlab"_s);
+    Q_EMIT m_stage->window->findChild<Workbench *>()->canvas()->viewModel()->exampleWanted(
+        u"blog"_s);
+    QCOMPARE(m_stage->window->workspace()->session.castle().name, u"blog"_s);
 }
 
 void TestMainWindow::theWelcomePageLeadsBack()

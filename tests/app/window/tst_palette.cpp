@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/theme/palette.h"
 #include "tests/support/contrast.h"
 
@@ -23,6 +24,32 @@ private Q_SLOTS:
     void aWarningIsNoError();
 };
 
+static void addDiagramRows(const char *scheme, const DiagramColors &colors)
+{
+    using CanvasLook::Hue;
+    const Palette &palette = colors.palette;
+    const QList grounds {palette.canvas,
+        colors.panel,
+        colors.card,
+        mixed(palette.canvas, colors.wash(Hue::Slate), double(colors.wash(Hue::Slate).alphaF()))};
+    QList texts {palette.text,
+        palette.textMuted,
+        palette.ok,
+        palette.warning,
+        palette.error,
+        palette.pending};
+    for (int hue = 0; hue <= int(Hue::Amber); ++hue) {
+        texts.append(colors.ink(Hue(hue)));
+        QTest::addRow("%s: pill %d", scheme, hue) << texts.last() << colors.tint(Hue(hue));
+    }
+    for (int text = 0; text < texts.size(); ++text) {
+        for (int ground = 0; ground < grounds.size(); ++ground) {
+            QTest::addRow("%s: diagram text %d on %d", scheme, text, ground)
+                << texts.at(text) << grounds.at(ground);
+        }
+    }
+}
+
 void TestPalette::textsCanBeRead_data()
 {
     QTest::addColumn<QColor>("text");
@@ -34,7 +61,8 @@ void TestPalette::textsCanBeRead_data()
             {"accentText", palette->accentText},
             {"ok", palette->ok},
             {"warning", palette->warning},
-            {"error", palette->error}};
+            {"error", palette->error},
+            {"pending", palette->pending}};
         const QList<std::pair<const char *, QColor>> grounds {{"window", palette->window},
             {"canvas", palette->canvas},
             {"surface", palette->surface},
@@ -51,6 +79,7 @@ void TestPalette::textsCanBeRead_data()
         QTest::addRow("%s: onAccent on accent", scheme) << palette->onAccent << palette->accent;
         QTest::addRow("%s: onAccent on accentText", scheme)
             << palette->onAccent << palette->accentText;
+        addDiagramRows(scheme, DiagramColors(palette == &Palette::dark()));
     }
 }
 
@@ -70,6 +99,10 @@ void TestPalette::thePointersOutlineCanBeSeen_data()
     QTest::newRow("light, strong border")
         << Palette::light().borderStrong << Palette::light().surface;
     QTest::newRow("dark, strong border") << Palette::dark().borderStrong << Palette::dark().surface;
+    for (int hue = 0; hue <= int(CanvasLook::Hue::Amber); ++hue) {
+        QTest::addRow("icon %d", hue)
+            << QColor(Qt::white) << DiagramColors::tile(CanvasLook::Hue(hue));
+    }
     QTest::newRow("light, focus") << Palette::light().accent << Palette::light().window;
     QTest::newRow("dark, focus") << Palette::dark().accent << Palette::dark().window;
 }

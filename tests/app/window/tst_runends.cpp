@@ -217,7 +217,7 @@ void TestRunEnds::anInterruptedRunOfTheSampleIsOfferedAtTheNextStart()
     QTRY_VERIFY(said(u"unfinishedRun"_s).contains("did not finish"_L1));
     click(u"resumeNow"_s);
     click(u"consentGo"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(said(u"runOutcome"_s).contains("tazlab is deployed"_L1), kLong);
+    QTRY_VERIFY_WITH_TIMEOUT(said(u"runOutcome"_s).contains("homelab is deployed"_L1), kLong);
 }
 
 void TestRunEnds::addressesThatAnotherCastleHoldsInTheLabAreFreed()

@@ -45,6 +45,7 @@ castello_add_test(volumes/tst_replicas LINK castello_test_castlestage)
 castello_add_test(volumes/tst_backups LINK castello_test_castlestage)
 castello_add_test(tst_proxmoxchanges LINK castello_test_castlestage)
 castello_add_test(flux/tst_existingrepository LINK castello_test_castlestage)
+castello_add_test(flux/tst_appdata LINK castello_test_castlestage)
 castello_add_test(tst_everykey LINK castello_test_castlestage)
 castello_add_test(tst_histories LINK castello_test_castlestage SHARDS 16 SWEEP loseNothing PROPERTIES COST 20 TIMEOUT 7200)
 

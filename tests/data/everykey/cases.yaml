@@ -127,8 +127,17 @@ keys:
   apps.blog.image: {to: "ghcr.io/tazlab/blog:1.5", gives: step}
   apps.blog.host: {to: www.example.org, gives: step}
   apps.blog.port: {to: 80, gives: step}
-  apps.blog.replicas: {to: 2, gives: step}
+  apps.blog.replicas: {to: 2, gives: step, with: {apps.blog.volumes: null}}
   apps.blog.follow: {to: main, gives: step}
+  apps.blog.healthPath: {to: /healthz, gives: step}
+  apps.blog.env: {to: {TZ: Europe/Rome}, gives: step}
+  apps.blog.secrets: {to: {PASSWORD: env-blog}, gives: step, with: {secrets.cluster: age1qglrhuy9luggpjvygmf3kk9fnlr87yawae94rn32mhykptu74vhsjcgw2m}}
+  apps.blog.volumes.data.size: {to: 2GiB, gives: step}
+  apps.blog.volumes.data.mountPath: {to: /srv, gives: step}
+  apps.blog.volumes.data.accessMode: {to: ReadWriteMany, gives: step}
+  apps.blog.resources.cpu: {to: 100m, gives: step}
+  apps.blog.resources.memory: {to: 64MiB, gives: step}
+  apps.blog.resources.memoryLimit: {to: 1GiB, gives: step}
   charts.notes.repository: {to: "https://charts.example.com", gives: step}
   charts.notes.version: {to: 1.0.1, gives: step}
   charts.notes.chart: {to: memos, gives: step}

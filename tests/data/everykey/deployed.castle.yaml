@@ -58,7 +58,7 @@ components:
   gatewayApi: {hosts: [shop.example.org]}
   backups: {target: "s3://castles@garage/tazlab/", endpoint: "https://s3.lan"}
 apps:
-  blog: {image: "ghcr.io/tazlab/blog:1.4", host: blog.example.org}
+  blog: {image: "ghcr.io/tazlab/blog:1.4", host: blog.example.org, volumes: {data: {size: 1GiB, mountPath: /data}}}
 charts:
   notes: {repository: "https://charts.example.org", version: 1.0.0}
 gitops:

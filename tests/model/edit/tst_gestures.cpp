@@ -132,8 +132,8 @@ void TestGestures::machinesGoWhereTheyAreDropped()
     document.add(PaletteKind::Host);
     document.add(PaletteKind::Network);
     document.add(PaletteKind::Workers);
-    QVERIFY(document.castle().groups.at(2).hosts.isEmpty());
-    QVERIFY(document.castle().groups.at(2).addresses.isEmpty());
+    QCOMPARE(document.castle().groups.at(2).hosts, document.castle().hosts());
+    QCOMPARE(document.castle().groups.at(2).addresses.keys(), QStringList {u"lan"_s});
     document.add(PaletteKind::Workers, hostPath(kPve2));
     QCOMPARE(document.castle().groups.at(3).hosts, QList<HostRef> {kPve2});
     const QString path = document.add(PaletteKind::Workers, networkPath(u"lan2"_s));

@@ -168,6 +168,42 @@ void addBrokenWorkloads(const auto &row)
         u"apps = {blog: {image: ghcr.io/a/blog, follow: main}}\n"
         "gitops.workloads.remote = https://github.com/a/b"_s,
         u"apps.blog.follow"_s);
+    row("replicas that share a ReadWriteOnce volume",
+        u"app-volume"_s,
+        u"apps = {shop: {image: 'shop:1', replicas: 2, volumes: {data: {size: 1GiB, mountPath: /data}}}}"_s,
+        u"apps.shop.volumes.data"_s);
+    row("a relative mount path",
+        u"app-volume"_s,
+        u"apps = {shop: {image: 'shop:1', volumes: {data: {size: 1GiB, mountPath: data}}}}"_s,
+        u"apps.shop.volumes.data.mountPath"_s);
+    row("a volume without Longhorn",
+        u"app-volume"_s,
+        u"apps = {shop: {image: 'shop:1', volumes: {data: {size: 1GiB, mountPath: /data}}}}\ncomponents = {}"_s,
+        u"apps.shop.volumes"_s);
+    row("a variable that begins with a digit",
+        u"app-env"_s,
+        u"apps = {shop: {image: 'shop:1', env: {1A: b}}}"_s,
+        u"apps.shop.env.1A"_s);
+    row("a password among the variables",
+        u"app-env"_s,
+        u"apps = {shop: {image: 'shop:1', env: {DB_PASSWORD: hunter2}}}"_s,
+        u"apps.shop.env.DB_PASSWORD"_s);
+    row("an application that asks for the API token",
+        u"app-secret"_s,
+        u"apps = {shop: {image: 'shop:1', secrets: {STOLEN: proxmox}}}"_s,
+        u"apps.shop.secrets.STOLEN"_s);
+    row("secrets without a key of the cluster",
+        u"app-secret"_s,
+        u"apps = {shop: {image: 'shop:1', secrets: {PASSWORD: env-shop}}}"_s,
+        u"apps.shop.secrets"_s);
+    row("a memory limit below the request",
+        u"app-resources"_s,
+        u"apps = {shop: {image: 'shop:1', resources: {memory: 1GiB, memoryLimit: 512MiB}}}"_s,
+        u"apps.shop.resources.memoryLimit"_s);
+    row("a health check that is a URL",
+        u"app-health"_s,
+        u"apps = {shop: {image: 'shop:1', healthPath: 'http://shop/health'}}"_s,
+        u"apps.shop.healthPath"_s);
     row("Traefik outside the pool",
         u"traefik-address"_s,
         u"components.metallb = {pool: 192.168.1.240-192.168.1.250}\ncomponents.traefik = {address: 192.168.1.239}"_s,

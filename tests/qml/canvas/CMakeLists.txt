@@ -3,7 +3,5 @@
 castello_add_test(tst_canvas LINK castello_canvas castello_canvasplugin castello_themeplugin Qt6::QuickWidgets)
 castello_add_test(tst_canvasitemsmodel LINK castello_canvas)
 castello_add_test(tst_canvasviewmodel LINK castello_canvas)
-castello_add_test(tst_scenebuilder LINK castello_canvas)
 castello_add_test(tst_farview LINK castello_canvas castello_canvasplugin castello_themeplugin Qt6::QuickWidgets)
 castello_add_test(tst_firstview LINK castello_canvas castello_canvasplugin castello_themeplugin Qt6::QuickWidgets)
-castello_add_test(tst_dotgrid LINK castello_canvas)

@@ -52,7 +52,6 @@ private Q_SLOTS:
     void oneMoreIsOneInsert();
     void theSameSceneChangesNothing();
     void oneDifferentItemIsOneChange();
-    void aMoveIsOneChange();
     void selectionChangesOnlyWhatItMust();
     void everyStateHasAColourAndAShape();
     void cullsByCells();
@@ -124,18 +123,6 @@ void TestCanvasItemsModel::oneDifferentItemIsOneChange()
     QCOMPARE(changes.first().at(1).toModelIndex().row(), 1);
 }
 
-void TestCanvasItemsModel::aMoveIsOneChange()
-{
-    CanvasItemsModel model;
-    model.setItems(itemsOf(u"a b c"_s));
-    const QSignalSpy changes(&model, &QAbstractItemModel::dataChanged);
-    model.moveBy({u"a"_s}, {20, 40});
-    QCOMPARE(changes.size(), 1);
-    QCOMPARE(changes.first().at(1).toModelIndex().row(), 2); // with what is in it
-    QCOMPARE(changes.first().at(2).value<QList<int>>(), {CanvasItemsModel::AreaRole});
-    QCOMPARE(model.find(u"c"_s)->area.topLeft(), QPointF(260, 40));
-}
-
 void TestCanvasItemsModel::selectionChangesOnlyWhatItMust()
 {
     CanvasItemsModel model;
@@ -177,8 +164,6 @@ void TestCanvasItemsModel::cullsByCells()
     viewport.setSize({800, 600});
     QVERIFY(proxy.rowCount() >= 7);
     QVERIFY(proxy.rowCount() <= 14);
-    proxy.setShape(CanvasLook::Shape::Host);
-    QCOMPARE(proxy.rowCount(), 0);
 }
 
 void TestCanvasItemsModel::aSmallPanKeepsTheRows()

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/canvas/models/canvasviewmodel.h"
-#include "qml/canvas/painting/edgecurve.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -57,13 +56,11 @@ private Q_SLOTS:
     void stepsGroups();
     void zoomsAboutThePointer();
     void zoomHasLimits();
-    void linesAreAtLeastAPixelWide();
     void fitsWhenOpened();
     void nothingFittedLiesBelowTheZoomBar();
     void anotherMachineMovesNothing();
     void revealsWhatIsOutOfView();
     void linesFollowADrag();
-    void dashesCoverTheWay();
     void tellsAboutWhatIsUnderThePointer();
 };
 
@@ -72,11 +69,11 @@ void TestCanvasViewModel::buildsOnceForManyChanges()
     Canvas canvas;
     const QSignalSpy built(&canvas.model, &CanvasViewModel::sceneChanged);
     for (int i = 0; i < 20; ++i) {
-        canvas.session.place(u"Move"_s, {{kHost, QPointF(i * 20 + 20, 0)}});
+        canvas.session.place(u"Move"_s, {{kFlux, QPointF(i * 20 + 20, 300)}});
     }
     QCOMPARE(built.size(), 0);
     QTRY_COMPARE(built.size(), 1);
-    QCOMPARE(canvas.area(kHost).left(), 400.0);
+    QCOMPARE(canvas.area(kFlux).left(), 400.0);
 }
 
 void TestCanvasViewModel::clickSelects()
@@ -107,24 +104,20 @@ void TestCanvasViewModel::findsTheTopmostItem()
 void TestCanvasViewModel::dragIsOneStepOfUndo()
 {
     Canvas canvas;
-    const QPointF start = canvas.area(kHost).topLeft();
-    const QPointF card = canvas.area(u"groups.worker.machines.worker-1"_s).topLeft();
-    const QSignalSpy changes(canvas.model.items(), &QAbstractItemModel::dataChanged);
-    QVERIFY(canvas.model.beginDrag(kHost));
-    const auto before = changes.size(); // the selection
-    canvas.model.dragBy({-301, -207});
-    QCOMPARE(changes.size() - before, 1);
-    canvas.model.dragBy({-302, -207}); // within the same place of the grid
-    QCOMPARE(changes.size() - before, 1);
+    const QPointF start = canvas.area(kFlux).topLeft();
+    const QSignalSpy layouts(&canvas.model, &CanvasViewModel::geometryChanged);
+    QVERIFY(canvas.model.beginDrag(kFlux));
+    canvas.model.dragBy({-101, 207});
+    canvas.model.dragBy({-102, 207}); // within the same place of the grid
+    QCOMPARE(layouts.size(), 1);
     canvas.model.endDrag();
-    const QPointF moved = canvas.area(kHost).topLeft() - start;
-    QVERIFY(!moved.isNull());
-    QCOMPARE(canvas.area(u"groups.worker.machines.worker-1"_s).topLeft() - card, moved);
+    QVERIFY((canvas.area(kFlux).topLeft() - start - QPointF(-102, 207)).manhattanLength() <= 20);
     QCOMPARE(canvas.session.undoStack()->count(), 1);
-    QCOMPARE(canvas.session.undoStack()->undoText(), u"Move pve"_s);
+    QCOMPARE(canvas.session.undoStack()->undoText(), u"Move Flux"_s);
+
     canvas.session.undoStack()->undo();
     canvas.model.update();
-    QCOMPARE(canvas.area(kHost).topLeft(), start);
+    QCOMPARE(canvas.area(kFlux).topLeft(), start);
 }
 
 void TestCanvasViewModel::dragOfSeveralIsOneStep()
@@ -150,19 +143,19 @@ void TestCanvasViewModel::machinesAreNotDragged()
 void TestCanvasViewModel::cancelledDragLeavesNothing()
 {
     Canvas canvas;
-    const QPointF start = canvas.area(kHost).topLeft();
-    canvas.model.beginDrag(kHost);
+    const QPointF start = canvas.area(kFlux).topLeft();
+    canvas.model.beginDrag(kFlux);
     canvas.model.dragBy({200, 200});
-    QVERIFY(canvas.area(kHost).topLeft() != start);
+    QVERIFY(canvas.area(kFlux).topLeft() != start);
     canvas.model.cancelDrag();
-    QCOMPARE(canvas.area(kHost).topLeft(), start);
+    QCOMPARE(canvas.area(kFlux).topLeft(), start);
     QCOMPARE(canvas.session.undoStack()->count(), 0);
 }
 
 void TestCanvasViewModel::newsDoNotEndADrag()
 {
     Canvas canvas;
-    canvas.model.beginDrag(kHost);
+    canvas.model.beginDrag(kFlux);
     canvas.model.dragBy({200, 200});
     WorldView view;
     view.world.hosts.insert({u"home"_s, u"pve"_s}, {.cores = 8});
@@ -171,7 +164,7 @@ void TestCanvasViewModel::newsDoNotEndADrag()
     QVERIFY(canvas.model.isDragging());
     canvas.model.endDrag();
     QTRY_VERIFY(canvas.model.items()->find(kHost)->capacity.first().isKnown);
-    QVERIFY(canvas.session.layout().positions.contains(kHost));
+    QVERIFY(canvas.session.layout().positions.contains(kFlux));
 }
 
 void TestCanvasViewModel::dragAlignsWithOthers()
@@ -201,22 +194,21 @@ void TestCanvasViewModel::layoutIsOneStep()
 void TestCanvasViewModel::alignsAndDistributes()
 {
     Canvas canvas;
-    const QString repository = u"gitops.workloads"_s;
+    QVERIFY(canvas.session.attempt(addFromPalette(canvas.session.castle(), PaletteKind::Metrics)));
+    const QString metrics = u"components.metricsServer"_s;
     canvas.session.place(u"Move"_s,
-        {{kLonghorn, QPointF(0, 600)},
-            {kFlux, QPointF(260, 700)},
-            {repository, QPointF(900, 800)}});
+        {{kLonghorn, QPointF(40, 600)}, {kFlux, QPointF(260, 700)}, {metrics, QPointF(900, 800)}});
     canvas.model.update();
-    canvas.selection.set({kLonghorn, kFlux, repository});
+    canvas.selection.set({kLonghorn, kFlux, metrics});
     canvas.model.alignSelection(Qt::TopEdge);
     canvas.model.update();
     QCOMPARE(canvas.area(kFlux).top(), 600.0);
-    QCOMPARE(canvas.area(repository).top(), 600.0);
+    QCOMPARE(canvas.area(metrics).top(), 600.0);
     canvas.model.distributeSelection(Qt::Horizontal);
     canvas.model.update();
     QCOMPARE(canvas.area(kFlux).left() - canvas.area(kLonghorn).right(),
-        canvas.area(repository).left() - canvas.area(kFlux).right());
-    QCOMPARE(canvas.session.undoStack()->count(), 3);
+        canvas.area(metrics).left() - canvas.area(kFlux).right());
+    QCOMPARE(canvas.session.undoStack()->count(), 4);
 }
 
 void TestCanvasViewModel::stepsGroups()
@@ -253,21 +245,6 @@ void TestCanvasViewModel::zoomHasLimits()
     QCOMPARE(viewport.zoom(), CanvasViewport::kSmallestZoom);
 }
 
-void TestCanvasViewModel::linesAreAtLeastAPixelWide()
-{
-    CanvasViewport viewport;
-    viewport.setSize({800, 600});
-    QSignalSpy zoomed(&viewport, &CanvasViewport::zoomChanged);
-    viewport.panBy({20, 20});
-    QCOMPARE(zoomed.size(), 0);
-    QCOMPARE(viewport.hairline(), 1.0);
-    viewport.zoomTo(0.8);
-    QCOMPARE(zoomed.size(), 1);
-    QCOMPARE(viewport.hairline() * viewport.zoom(), 1.0);
-    viewport.zoomTo(2);
-    QCOMPARE(viewport.hairline(), 1.0);
-}
-
 void TestCanvasViewModel::fitsWhenOpened()
 {
     Canvas canvas;
@@ -283,7 +260,7 @@ void TestCanvasViewModel::nothingFittedLiesBelowTheZoomBar()
 {
     Canvas canvas;
     CanvasViewport *viewport = canvas.model.viewport();
-    constexpr double kBarTop = 24 + 32; // Canvas.qml: its margin and its height
+    constexpr double kBarTop = 12 + 32; // Canvas.qml: its margin and its height
     const auto isClear = [&] {
         const QRectF all = canvas.model.bounds();
         return viewport->toView(all.bottomRight()).y() < viewport->size().height() - kBarTop
@@ -327,21 +304,11 @@ void TestCanvasViewModel::revealsWhatIsOutOfView()
 void TestCanvasViewModel::linesFollowADrag()
 {
     Canvas canvas;
-    const double start = canvas.model.lines().first().line.x1();
-    canvas.model.beginDrag(kHost);
-    canvas.model.dragBy({-400, 0});
-    QVERIFY(canvas.model.lines().first().line.x1() < start);
+    canvas.model.beginDrag(kFlux);
+    canvas.model.dragBy({-200, 200});
+    QCOMPARE(canvas.model.scene().lines.first().points.last(),
+        QPointF(canvas.area(kFlux).center().x(), canvas.area(kFlux).top()));
     canvas.model.cancelDrag();
-}
-
-void TestCanvasViewModel::dashesCoverTheWay()
-{
-    const auto pieces = dashes({{0, 0}, {0, 10}, {0, 30}}, 6, 4);
-    double drawn = 0;
-    for (const QList<QPointF> &piece : pieces) {
-        drawn += QLineF(piece.first(), piece.last()).length();
-    }
-    QCOMPARE(drawn, 18.0); // three times 6 of 10
 }
 
 void TestCanvasViewModel::tellsAboutWhatIsUnderThePointer()

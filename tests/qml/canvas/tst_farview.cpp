@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // The drawing below the zoom at which texts of items can be read.
+#include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/theme/theme.h"
 #include "tests/support/canvasstage.h"
 #include "tests/support/sample.h"
@@ -34,9 +35,7 @@ void TestFarView::farMachinesAreOnePicture()
     CanvasStage stage(sampleOf(200));
     stage.widget.show();
     lookAt(stage, kHost);
-    QVERIFY(!stage.item(u"farView"_s));
     stage.model.viewport()->zoomTo(0.2);
-    QVERIFY(stage.item(u"farView"_s));
     QVERIFY2(stage.delegateCount() < 30, qPrintable(QString::number(stage.delegateCount())));
     const CanvasItem *card = stage.model.items()->find(u"groups.worker0.machines.worker0-50"_s);
     const QPoint middle = stage.model.viewport()->toView(card->area.center()).toPoint();
@@ -46,7 +45,7 @@ void TestFarView::farMachinesAreOnePicture()
     stage.selection.select(card->path);
     const QColor strong = colorThere();
     QVERIFY(strong != faint);
-    QCOMPARE(strong, Theme::instance()->borderStrong());
+    QCOMPARE(strong, DiagramColors::tile(card->hue));
     QVERIFY(stage.item(u"canvasItem."_s + card->key)); // for screen readers
 }
 
@@ -57,7 +56,7 @@ void TestFarView::namesCanBeReadFromAfar()
     const auto hasInk = [&stage](const QString &key) {
         const CanvasItem *item = stage.model.items()->find(key);
         const QPointF corner = stage.model.viewport()->toView(item->area.topLeft());
-        const QRect name(corner.toPoint() + QPoint(7, 2), QSize(24, 14));
+        const QRect name(corner.toPoint() + QPoint(7, 2), QSize(50, 18));
         const QImage image = stage.widget.grabFramebuffer();
         return pixelsLike(image, name, Theme::instance()->text()) > 0;
     };
@@ -77,7 +76,6 @@ void TestFarView::aFewHaveDelegatesFromAfarToo()
     stage.widget.show();
     stage.model.viewport()->zoomTo(0.2);
     stage.model.viewport()->centerOn(stage.model.items()->find(kHost)->area.center());
-    QVERIFY(stage.item(u"farView"_s));
     QVERIFY(stage.item(u"canvasItem."_s + kWorker));
 }
 

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is seen without zooming or scrolling, and that it stays where it is.
 #include "model/edit/newcastle.h"
+#include "qml/diagram/drawing/drawscene.h"
 #include "qml/theme/theme.h"
 #include "tests/support/canvasstage.h"
+#include "tests/support/files.h"
+#include "tests/support/places.h"
 #include "tests/support/sample.h"
 
 #include <QTest>
@@ -17,6 +20,23 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kWorker = u"groups.worker.machines.worker-1"_s;
+
+struct TextSizes : Surface
+{
+    void box(const QRectF &, double, const QColor &, const Stroke &) override { }
+    void line(const QList<QPointF> &, const Stroke &) override { }
+    void shape(const QPainterPath &, const QColor &, const Stroke &) override { }
+    void icon(const QRectF &, const QString &, const QColor &) override { }
+    void text(const QRectF &,
+        const QString &text,
+        Lettering lettering,
+        const QColor &,
+        Qt::AlignmentFlag) override
+    {
+        sizes[text] = lettering.size;
+    }
+    QHash<QString, double> sizes;
+};
 
 } // namespace
 
@@ -34,29 +54,27 @@ private Q_SLOTS:
         QVERIFY(stage.session.diagnostics().isEmpty());
     }
 
-    void wrapsInsteadOfShrinking_data()
+    void everyNameIsReadableAfterFit_data()
     {
         QTest::addColumn<QSize>("size"); // of the canvas in such a window
-        QTest::addRow("1024x700") << QSize(600, 560);
-        QTest::addRow("1920x1080 at 150") << QSize(780, 560);
         QTest::addRow("1366x768") << QSize(860, 620);
+        QTest::addRow("1920x1080") << QSize(1400, 930);
     }
-    void wrapsInsteadOfShrinking()
+
+    void everyNameIsReadableAfterFit()
     {
         QFETCH(const QSize, size);
-        CanvasStage stage(sampleCastleText(), size);
+        CanvasStage stage(contentOf(sourcePath(u"resources/samples/homelab.castle.yaml"_s)), size);
         stage.widget.show();
-        QCOMPARE(stage.model.viewport()->zoom(), 1.0);
-        const QRectF view = stage.model.viewport()->visibleArea();
-        QVERIFY(view.contains(stage.model.items()->find(kWorker)->area));
+        QVERIFY(stage.model.viewport()->visibleArea().contains(stage.model.bounds()));
+        const double zoom = stage.model.viewport()->zoom();
+        TextSizes texts;
+        drawScene(texts, stage.model.scene(), {.zoom = zoom});
         for (const CanvasItem &item : stage.model.items()->items()) {
-            QVERIFY2(!item.key.startsWith(u"components.")
-                    || (item.area.left() >= view.left() && item.area.right() <= view.right()),
-                qPrintable(item.key));
-        }
-        for (const QQuickItem *text :
-            stage.itemsThat([](const QQuickItem *it) { return it->inherits("QQuickText"); })) {
-            QVERIFY(QFontInfo(text->property("font").value<QFont>()).pixelSize() >= 11);
+            const bool isPill = item.shape == CanvasLook::Shape::Endpoint;
+            QVERIFY2(texts.sizes.value(item.title) * zoom >= (isPill ? 7 : 10),
+                qPrintable(
+                    u"%1: %2 px"_s.arg(item.title).arg(texts.sizes.value(item.title) * zoom)));
         }
     }
 
@@ -132,25 +150,13 @@ private Q_SLOTS:
             const QQuickItem *plus = stage.item(u"more.worker"_s);
             return plus->mapRectToScene(plus->boundingRect());
         };
-        stage.model.viewport()->centerOn(stage.model.items()->find(kWorker)->area.topRight());
+        stage.model.viewport()->centerOn(
+            stage.model.items()->find(u"groups.worker"_s)->area.center());
         const QRect middle = QRect(-4, -4, 8, 8).translated(areaOfPlus().center().toPoint());
         stage.model.viewport()->panBy(QPoint(600, 400) - middle.center());
         const QImage image = stage.widget.grabFramebuffer();
         QVERIFY(pixelsLike(image, {596, 396, 8, 8}, Theme::instance()->surface())
             < 32); // its strokes cross there
-    }
-
-    void countsAGroupOnEachOfItsHosts()
-    {
-        CanvasStage stage(sampleCastleText());
-        QVERIFY(stage.session.attempt(addFromPalette(stage.session.castle(), PaletteKind::Host)));
-        QVERIFY(stage.session.change({u"Move"_s, {{kWorker + u".host"_s, u"home/pve2"_s}}}));
-        stage.model.update();
-        QStringList counts;
-        for (const CanvasItem &item : stage.model.items()->items()) {
-            counts += item.path == u"groups.worker" ? item.lines : QStringList();
-        }
-        QCOMPARE(counts, (QStringList {u"2 of 3"_s, u"1 of 3"_s}));
     }
 };
 

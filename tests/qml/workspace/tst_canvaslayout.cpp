@@ -51,6 +51,12 @@ void TestCanvasLayout::isReadAsItWasWritten()
     layout.positions = {{u"networks.lan"_s, {-40, 20.5}}, {u"providers.home.hosts.pve"_s, {0, 0}}};
     QVERIFY(writeLayout(file, layout).has_value());
     QCOMPARE(readLayout(file).value().positions, layout.positions);
+
+    layout.formerPositions = {{u"groups.worker"_s, {420, 96}}};
+    layout.notes
+        = {{u"notes.1"_s, {u"\"Quoted\" \\ 🏰"_s}}, {u"notes.2"_s, {u"Rack"_s, {300, 200}}}};
+    QVERIFY(writeLayout(file, layout));
+    QVERIFY(readLayout(file).value() == layout);
 }
 
 void TestCanvasLayout::isWrittenTheSameWhateverTheOrder()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/fields/amountfield.h"
 
+#include "app/panels/inspector/fields/optionalspinbox.h"
 #include "app/widgets/spokenlabel.h"
 #include "model/base/units.h"
 
@@ -9,7 +10,6 @@
 #include <QHBoxLayout>
 #include <QRegularExpression>
 #include <QSignalBlocker>
-#include <QSpinBox>
 
 #include <algorithm>
 
@@ -39,11 +39,11 @@ Amount amountOf(const QString &text)
 } // namespace
 
 /// Steps from one usual number to the next, and beyond them one by one.
-class AmountField::StepBox : public QSpinBox
+class AmountField::StepBox : public OptionalSpinBox
 {
 public:
     StepBox(const QStringList &usual, QWidget *parent)
-        : QSpinBox(parent)
+        : OptionalSpinBox(1, kLargest, parent)
         , m_usual(usual)
     { }
     void setUnit(const QString &unit)
@@ -64,7 +64,7 @@ public:
         } else if (steps == -1 && here != m_numbers.cbegin()) {
             setValue(*std::prev(here));
         } else {
-            QSpinBox::stepBy(steps);
+            OptionalSpinBox::stepBy(steps);
         }
     }
 
@@ -78,8 +78,6 @@ AmountField::AmountField(const QStringList &usual, QWidget *parent)
     , m_number(new StepBox(usual, this))
     , m_unit(new QComboBox(this))
 {
-    m_number->setRange(1, kLargest);
-    m_number->setKeyboardTracking(false);
     m_unit->addItems({u"MiB"_s, u"GiB"_s, u"TiB"_s});
     setSpokenLabel(m_unit, tr("Unit"));
     m_unit->setObjectName(u"unit"_s);
@@ -118,10 +116,9 @@ void AmountField::display(const FieldState &state)
     const Amount amount = amountOf(state.isSet ? state.text : state.fallback);
     m_unit->setCurrentText(amount.unit.isEmpty() ? u"GiB"_s : amount.unit);
     m_number->setUnit(m_unit->currentText());
-    m_number->setValue(amount.number);
-    if (state.isMixed || amount.unit.isEmpty()) {
-        m_number->clear();
-    }
+    m_number->setNumber(
+        state.isMixed || amount.unit.isEmpty() ? std::nullopt : std::optional(amount.number),
+        state.isMixed ? tr("mixed") : tr("none", "an empty field"));
     setInherited(m_number, !state.isSet);
     setInherited(m_unit, !state.isSet);
 }
@@ -133,8 +130,8 @@ void AmountField::tell()
     const auto typed = Mebibytes::parse(text);
     const auto told = Mebibytes::parse(state().isSet ? state().text : state().fallback);
     const bool isSame = typed && told && *typed == *told && !state().isMixed;
-    if (!m_number->text().isEmpty() && !isSame) {
-        commit(text);
+    if (m_number->text().isEmpty() ? state().isSet : !isSame) {
+        commit(m_number->text().isEmpty() ? QString() : text);
     }
 }
 

@@ -95,7 +95,9 @@ void FieldEditor::adopt(QWidget *part)
 
 void FieldEditor::commit(const QString &text)
 {
-    Q_EMIT committed(text);
+    if (isEdited()) {
+        Q_EMIT committed(text);
+    }
 }
 
 void FieldEditor::setInherited(QWidget *part, bool isInherited)

@@ -51,6 +51,7 @@ protected:
     [[nodiscard]] virtual QString shown() const = 0;
     /// Takes part in focus, Escape and the rule that the wheel belongs to the scroll area.
     void adopt(QWidget *part);
+    /// Does nothing unless the user changed what the field shows.
     void commit(const QString &text);
     /// Says by its look that the value is not the field's own.
     static void setInherited(QWidget *part, bool isInherited);

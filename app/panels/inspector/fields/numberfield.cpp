@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/fields/numberfield.h"
 
+#include "app/panels/inspector/fields/optionalspinbox.h"
+
 #include <QHBoxLayout>
 #include <QSignalBlocker>
-#include <QSpinBox>
 
 #include <limits>
 
@@ -15,11 +16,9 @@ using namespace std::chrono_literals;
 
 NumberField::NumberField(const SchemaField &field, QWidget *parent)
     : FieldEditor(parent)
-    , m_box(new QSpinBox(this))
+    , m_box(new OptionalSpinBox(
+          field.minimum.value_or(0), field.maximum.value_or(std::numeric_limits<int>::max()), this))
 {
-    m_box->setRange(
-        field.minimum.value_or(0), field.maximum.value_or(std::numeric_limits<int>::max()));
-    m_box->setKeyboardTracking(false);
     adopt(m_box);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -45,21 +44,16 @@ void NumberField::display(const FieldState &state)
 {
     m_pause.stop();
     const QSignalBlocker quiet(m_box);
-    m_box->setValue((state.isSet ? state.text : state.fallback).toInt());
-    if (state.isMixed) {
-        m_box->clear();
-    }
+    const QString text = state.isSet ? state.text : state.fallback;
+    m_box->setNumber(state.isMixed || text.isEmpty() ? std::nullopt : std::optional(text.toInt()),
+        state.isMixed ? tr("mixed") : tr("none", "an empty field"));
     setInherited(m_box, !state.isSet && !state.isMixed);
 }
 
 void NumberField::tell()
 {
     m_pause.stop();
-    const QString text = m_box->text();
-    const QString told = state().isSet ? state().text : state().fallback;
-    if (!text.isEmpty() && (state().isMixed || text != told)) {
-        commit(text);
-    }
+    commit(m_box->text());
 }
 
 } // namespace castello

@@ -6,12 +6,12 @@
 
 #include <QTimer>
 
-class QSpinBox;
-
 namespace castello {
 
-/// A whole number in its range. Steps by the arrows are told once they pause, so that three clicks
-/// are one step of undo.
+class OptionalSpinBox;
+
+/// A whole number in its range, or nothing. Steps by the arrows are told once they pause, so that
+/// three clicks are one step of undo.
 class NumberField : public FieldEditor
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ protected:
 private:
     void tell();
 
-    QSpinBox *m_box;
+    OptionalSpinBox *m_box;
     QTimer m_pause;
 };
 

@@ -215,7 +215,9 @@ void LonghornVolumes::tick(const StorageWorld &world, const QStringList &running
     for (const QJsonObject &claim : objects.list(u"v1"_s, u"PersistentVolumeClaim"_s)) {
         const QString name = keyOf(claim).space + u'/' + keyOf(claim).name;
         if (claim[u"spec"][u"volumeName"].isString() && !isEnding(claim)) {
-            claims.insert(name, {ofClaim(name) ? ofClaim(name)->attachedTo : QString()});
+            claims.insert(name,
+                {ofClaim(name) ? ofClaim(name)->attachedTo : QString(),
+                    claim[u"spec"][u"accessModes"][0] == "ReadWriteMany"_L1});
         }
     }
     const bool hasStorage = !persistentVolumes.isEmpty() || !longhornMachines(objects).isEmpty();

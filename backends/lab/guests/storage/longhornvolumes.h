@@ -61,8 +61,9 @@ struct VolumeData
 
 /// The contents of Longhorn's volumes: they are attached to the machine of their pod, which writes
 /// every ten seconds, and restored from backups. One stays with a machine that is not Ready until
-/// that is out of service. Not played: ReadWriteMany. Source: longhorn-manager 1.12.1,
-/// volume_controller.go and kubernetes_pv_controller.go; Kubernetes 1.34, attachdetach/reconciler.
+/// that is out of service. A ReadWriteMany volume has no share manager pod: its first user stands
+/// in for that. Source: longhorn-manager 1.12.1, volume_controller.go and
+/// kubernetes_pv_controller.go; Kubernetes 1.34, attachdetach/reconciler.
 class LonghornVolumes
 {
 public:

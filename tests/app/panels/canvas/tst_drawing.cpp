@@ -4,12 +4,16 @@
 #include "app/window/commands/canvascommands.h"
 #include "app/window/workbench.h"
 #include "model/providers/proxmox/proxmoxkind.h"
+#include "tests/support/files.h"
 #include "tests/support/panels.h"
+#include "tests/support/places.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 #include "tests/support/unplugging.h"
 
 #include <QAbstractButton>
+#include <QClipboard>
+#include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -50,12 +54,31 @@ private Q_SLOTS:
     void theMenuHasAllCommands();
     void aHostLiesWhereItWasDropped();
     void droppedThingsLieWhereAPersonArranges();
+    void aBandOverMachinesSparesTheirGroup();
+    void aRefusedLineSaysWhy();
+    void aLineAsksForItsValues();
+    void deletingALineRemovesItsSetting();
+    void renamesInPlace();
+    void copiesIntoAnotherCastle();
+    void notesAndFramesAreStepsOfUndo();
 
 private:
     [[nodiscard]] QAbstractButton *tile(const QString &id) const;
     [[nodiscard]] CanvasViewModel *canvas() const { return m_bench->canvas()->viewModel(); }
     [[nodiscard]] const Castle &castle() const { return m_workspace->session.castle(); }
     [[nodiscard]] QWidget *quick() const;
+    [[nodiscard]] QPoint inView(const QPointF &scene) const
+    {
+        return canvas()->viewport()->toView(scene).toPoint();
+    }
+    [[nodiscard]] QRectF area(const QString &key) const
+    {
+        return canvas()->items()->find(key)->area;
+    }
+    void openHomeLab()
+    {
+        open(test::contentOf(test::sourcePath(u"resources/samples/homelab.castle.yaml"_s)));
+    }
     /// Where an item of the scene is on the canvas; `offset` from its middle, in scene units.
     [[nodiscard]] QPoint at(const QString &key, const QPointF &offset = {}) const;
     void dragTile(const QString &id, const QPoint &to);
@@ -170,16 +193,16 @@ void TestDrawing::byMouse()
     QVERIFY(!castle().groups.at(1).addresses.isEmpty()); // it had none
 
     QVERIFY(m_workspace->session.change(test::unplugging(castle())));
-    drag(at(u"groups.worker"_s), at(u"networks.lan"_s), Qt::ShiftModifier);
-    drag(at(u"groups.controlplane"_s), at(u"networks.lan"_s), Qt::ShiftModifier);
+    drag(at(u"groups.worker"_s, {0, -30}), at(u"networks.lan"_s), Qt::ShiftModifier);
+    drag(at(u"groups.controlplane"_s, {0, -30}), at(u"networks.lan"_s), Qt::ShiftModifier);
     QCOMPARE(castle().groups.at(0).addresses.keys(), QStringList {u"lan"_s});
     QCOMPARE(castle().groups.at(1).addresses.keys(), QStringList {u"lan"_s});
     QCOMPARE(proxmoxOf(castle().providers.value(u"home"_s)).bridges.keys(), QStringList {u"lan"_s});
     QVERIFY(m_workspace->session.diagnostics().size() == 1); // the endpoint
 
-    const CanvasItem *header = canvas()->items()->find(u"groups.worker"_s);
+    const QRectF counter = canvas()->items()->find(u"groups.worker"_s)->counterArea();
     QTest::mouseClick(
-        quick(), Qt::LeftButton, {}, at(u"groups.worker"_s, {header->area.width() / 2 - 10, -1}));
+        quick(), Qt::LeftButton, {}, inView({counter.right() - 12, counter.center().y()}));
     QCOMPARE(castle().groups.at(1).count, 4);
 
     const QString last = machinePath(u"worker"_s, u"worker-4"_s);
@@ -187,7 +210,7 @@ void TestDrawing::byMouse()
     QCOMPARE(m_workspace->selection.current(), last);
     m_actions->action(u"edit.delete"_s)->trigger();
     QCOMPARE(castle().groups.at(1).count, 3);
-    QTest::mouseClick(quick(), Qt::LeftButton, {}, at(u"groups.worker"_s));
+    QTest::mouseClick(quick(), Qt::LeftButton, {}, at(u"groups.worker"_s, {0, -30}));
     m_actions->action(u"edit.duplicate"_s)->trigger();
     QCOMPARE(castle().groups.at(2).key, u"worker2"_s);
 
@@ -255,12 +278,10 @@ void TestDrawing::byKeyboard()
     QVERIFY(m_workspace->selection.paths().size() > 5);
 
     QSignalSpy inspector(m_bench->canvas(), &CanvasView::inspectorWanted);
-    QSignalSpy rename(m_bench->canvas(), &CanvasView::renameWanted);
-    press(Qt::Key_F2);
-    QCOMPARE(rename.count(), 1);
-    quick()->setFocus();
     press(Qt::Key_Return);
     QCOMPARE(inspector.count(), 1);
+    press(Qt::Key_Return); // not on Remove
+    QCOMPARE(castle().groups.size(), 3);
 
     QUndoStack *stack = m_workspace->session.undoStack();
     while (stack->canUndo()) {
@@ -356,7 +377,7 @@ void TestDrawing::draggedMachinesArePlaced()
     drag(at(machinePath(u"worker"_s, u"worker-2"_s)), at(hostPath(kPve2)));
     QCOMPARE(castle().groups.at(1).overrides.value(2).host, std::optional(kPve2));
     canvas()->zoomToFit();
-    drag(at(u"groups.controlplane"_s), at(hostPath(kPve2)));
+    drag(at(u"groups.controlplane"_s, {0, -30}), at(hostPath(kPve2)));
     QCOMPARE(castle().groups.at(0).hosts, QList<HostRef> {kPve2});
 }
 
@@ -464,30 +485,149 @@ void TestDrawing::theMenuHasAllCommands()
 
 void TestDrawing::aHostLiesWhereItWasDropped()
 {
-    open(test::sampleCastleText());
-    QVERIFY(m_workspace->session.layout().positions.isEmpty());
-    canvas()->viewport()->centerOn({2000, 2000});
-    dropTile(u"host"_s, quick()->rect().center());
-    const CanvasItem *host = canvas()->items()->find(hostPath(kPve2));
-    QVERIFY(host != nullptr);
-    QVERIFY(QLineF(host->area.topLeft(), QPointF(2000 - 220, 2000 - 80)).length() <= 20);
-    // What hangs below hosts goes on lying there by itself: this one will grow.
-    dropTile(u"network"_s, QPoint(20, 20));
-    QCOMPARE(m_workspace->session.layout().positions.keys(), QStringList {hostPath(kPve2)});
+    openHomeLab();
+    const QString first = u"providers.home.hosts.pve1"_s;
+    dropTile(u"host"_s, inView(area(first).topRight() + QPointF(8, 20)));
+    QVERIFY(area(first).right() < area(hostPath(kPve)).left());
+    QVERIFY(area(hostPath(kPve)).right() < area(hostPath(kPve2)).left());
+
+    quick()->setFocus();
+    press(Qt::Key_Left, Qt::ControlModifier);
+    QVERIFY(area(hostPath(kPve)).right() < area(first).left());
 }
 
 void TestDrawing::droppedThingsLieWhereAPersonArranges()
 {
+    openHomeLab();
+    const QPointF free(area(u"components.traefik"_s).center().x() + 10,
+        area(u"components.monitoring"_s).center().y());
+    dropTile(u"metrics"_s, inView(free));
+    QVERIFY((area(u"components.metricsServer"_s).center() - free).manhattanLength() <= 30);
+
+    dropTile(u"network"_s, inView(area(u"networks.storage"_s).topLeft()));
+    QVERIFY(area(u"networks.lan"_s).top() < area(u"networks.lan2"_s).top());
+    QVERIFY(area(u"networks.lan2"_s).top() < area(u"networks.storage"_s).top());
+}
+
+void TestDrawing::aBandOverMachinesSparesTheirGroup()
+{
+    openHomeLab();
+    const QString last = machinePath(u"cp"_s, u"cp-2"_s);
+    drag(inView(area(u"groups.cp"_s).topLeft() - QPointF(6, 6)),
+        inView({area(last).right(), area(u"groups.cp"_s).bottom() + 4}));
+    QCOMPARE(m_workspace->selection.paths(), (QStringList {machinePath(u"cp"_s, u"cp-1"_s), last}));
+}
+
+void TestDrawing::aRefusedLineSaysWhy()
+{
+    openHomeLab();
+    const QRectF traefik = area(u"components.traefik"_s);
+    QTest::mousePress(quick(), Qt::LeftButton, {}, inView({traefik.right(), traefik.center().y()}));
+    QTest::mouseMove(quick(), at(u"components.longhorn"_s));
+    QVERIFY(canvas()->gestures()->isLine() && !canvas()->gestures()->isAccepted());
+    QVERIFY(canvas()->gestures()->message().contains(u"routes a host name"));
+    QTest::mouseRelease(quick(), Qt::LeftButton, {}, at(u"components.longhorn"_s));
+    QCOMPARE(m_workspace->session.undoStack()->count(), 0);
+}
+
+void TestDrawing::aLineAsksForItsValues()
+{
+    openHomeLab();
+    m_workspace->selection.select(u"apps.blog"_s);
+    quick()->setFocus();
+    press(Qt::Key_C);
+    press(Qt::Key_Return); // only Longhorn takes it
+    auto *size = m_bench->findChild<QLineEdit *>(u"linkSize"_s);
+    QVERIFY(size != nullptr);
+    size->setText(u"much"_s);
+    QTest::keyClick(size, Qt::Key_Return);
+    QVERIFY(size->isVisible() && !m_bench->findChild<QLabel *>(u"linkError"_s)->text().isEmpty());
+    size->setText(u"2 GiB"_s);
+    QTest::keyClick(size, Qt::Key_Return);
+    QVERIFY((castle().apps.value(u"blog"_s).volumes.value(u"data"_s)
+        == AppVolume {Mebibytes {2048}, u"/data"_s, AccessMode::ReadWriteMany}));
+    QCOMPARE(m_workspace->session.undoStack()->count(), 1);
+}
+
+void TestDrawing::deletingALineRemovesItsSetting()
+{
+    openHomeLab();
+    const QRectF blog = area(u"apps.blog"_s);
+    QTest::mouseClick(quick(), Qt::LeftButton, {}, inView({blog.left() - 60, blog.center().y()}));
+    quick()->setFocus();
+    press(Qt::Key_Delete);
+    QCOMPARE(castle().apps.value(u"blog"_s).host, QString());
+
+    m_workspace->selection.select(u"apps.wiki"_s);
+    press(Qt::Key_L);
+    press(Qt::Key_L);
+    QCOMPARE(m_workspace->selection.current(), u"apps.wiki.volumes.data"_s);
+    press(Qt::Key_Delete);
+    QVERIFY(castle().apps.value(u"wiki"_s).volumes.isEmpty());
+    QCOMPARE(m_workspace->session.undoStack()->count(), 2);
+}
+
+void TestDrawing::renamesInPlace()
+{
+    openHomeLab();
+    const QString machine = machinePath(u"worker"_s, u"worker-2"_s);
+    m_workspace->selection.select(machine);
+    quick()->setFocus();
+    press(Qt::Key_F2);
+    QTest::keyClicks(QApplication::focusWidget(), u"No name\r"_s);
+    QCOMPARE(QApplication::focusWidget()->objectName(), u"nameEditor"_s); // refused
+    press(Qt::Key_Escape);
+    QCOMPARE(m_workspace->session.undoStack()->count(), 0);
+
+    press(Qt::Key_F2);
+    QTest::keyClicks(QApplication::focusWidget(), u"oak"_s);
+    press(Qt::Key_Return);
+    QCOMPARE(canvas()->items()->find(machine)->title, u"oak"_s);
+    QCOMPARE(m_workspace->session.undoStack()->count(), 1);
+    QVERIFY(quick()->hasFocus());
+}
+
+void TestDrawing::copiesIntoAnotherCastle()
+{
+    openHomeLab();
+    const App wiki = castle().apps.value(u"wiki"_s);
+    m_workspace->selection.set({u"apps.wiki"_s, hostPath(kPve2)});
+    quick()->setFocus();
+    press(Qt::Key_X, Qt::ControlModifier);
+    QVERIFY(!castle().apps.contains(u"wiki"_s) && castle().hosts().contains(kPve2));
+    QVERIFY(QGuiApplication::clipboard()->text().contains(u"mountPath: /storage"));
+
     open(test::sampleCastleText());
-    m_workspace->session.place(u"Move"_s, {{u"networks.lan"_s, QPointF(0, 700)}});
-    canvas()->update();
-    canvas()->viewport()->centerOn({2000, 2000});
-    dropTile(u"network"_s, quick()->rect().center());
-    const auto &positions = m_workspace->session.layout().positions;
-    QCOMPARE(positions.size(), 2);
-    QVERIFY(std::ranges::any_of(positions, [](const QPointF &place) {
-        return QLineF(place, QPointF(2000, 2000)).length() < 700; // half a network's length
-    }));
+    press(Qt::Key_V, Qt::ControlModifier);
+    QVERIFY(castle().apps.value(u"wiki"_s) == wiki);
+    QVERIFY(!hasErrors(m_workspace->session.diagnostics()));
+    QCOMPARE(m_workspace->session.undoStack()->count(), 1);
+}
+
+void TestDrawing::notesAndFramesAreStepsOfUndo()
+{
+    openHomeLab();
+    const QByteArray text = m_workspace->session.text();
+    const CanvasLayout &layout = m_workspace->session.layout();
+    const QString frame = u"notes.1"_s;
+    dropTile(u"frame"_s, at(u"apps.wiki"_s));
+    QCOMPARE(canvas()->itemAt(area(u"apps.wiki"_s).center()), u"apps.wiki"_s);
+    const QSizeF size = area(frame).size();
+    drag(inView(area(frame).bottomRight() - QPointF(4, 4)),
+        inView(area(frame).bottomRight() + QPointF(56, -4)));
+    quick()->setFocus();
+    press(Qt::Key_Down, Qt::ControlModifier | Qt::ShiftModifier);
+    QCOMPARE(area(frame).size(), size + QSizeF(60, 20));
+    press(Qt::Key_F2);
+    QTest::keyClicks(QApplication::focusWidget(), u"Public\r"_s);
+    QCOMPARE(layout.notes.value(frame).text, u"Public"_s);
+    canvas()->layoutAutomatically();
+    QVERIFY(layout.positions.contains(frame));
+
+    press(Qt::Key_Delete);
+    QVERIFY(layout == CanvasLayout());
+    QCOMPARE(m_workspace->session.text(), text);
+    QCOMPARE(m_workspace->session.undoStack()->count(), 5);
 }
 
 QTEST_MAIN(TestDrawing)

@@ -68,6 +68,13 @@ Castle fullCastle()
         {u"blog"_s, App {u"ghcr.io/tazlab/blog:1.4"_s, u"blog.example.org"_s, 8080, 2}},
         {u"cache"_s, App {u"docker.io/library/redis:8"_s, {}, 6379}},
     };
+    App &wiki = castle.apps[u"wiki"_s];
+    wiki.image = u"docker.io/library/mediawiki:1.44"_s;
+    wiki.healthPath = u"/healthz"_s;
+    wiki.env = {{u"DEBUG"_s, u"no"_s}, {u"PROMPT"_s, u"$(HOME)"_s}, {u"WORKERS"_s, u"4"_s}};
+    wiki.secrets = {{u"DB_PASSWORD"_s, u"env-wiki"_s}};
+    wiki.volumes = {{u"pages"_s, {Mebibytes::fromGibibytes(5), u"/var/www/data"_s}}};
+    wiki.resources = {u"250m"_s, Mebibytes {256}, Mebibytes::fromGibibytes(1)};
     return castle;
 }
 
@@ -183,6 +190,7 @@ void TestGenerateFlux::passesTheSchemas()
         u"L2Advertisement"_s,
         u"ClusterIssuer"_s,
         u"Deployment"_s,
+        u"PersistentVolumeClaim"_s,
         u"Service"_s,
         u"Ingress"_s,
         u"Certificate"_s,
@@ -270,7 +278,7 @@ void TestGenerateFlux::dependsOnlyOnWhatExists()
         names.insert(object.find(u"metadata", u"name")->text());
         QVERIFY(folders.contains(object.find(u"spec", u"path")->text()));
     }
-    QCOMPARE(names.size(), 17);
+    QCOMPARE(names.size(), 18);
     QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"apps")),
         (QStringList {u"infra-longhorn"_s, u"infra-traefik"_s}));
     QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"chart-agenda")),

@@ -92,6 +92,29 @@ spec:
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
+  name: app-wiki
+  namespace: flux-system
+spec:
+  dependsOn:
+    - name: infra-longhorn
+  interval: 1h
+  retryInterval: 1m
+  timeout: 10m
+  path: ./apps/tazlab/wiki
+  prune: true
+  wait: true
+  sourceRef:
+    kind: GitRepository
+    name: flux-system
+  decryption:
+    provider: sops
+    secretRef:
+      name: sops-age
+---
+# yaml-language-server: $schema=https://raw.githubusercontent.com/datreeio/CRDs-catalog/main/kustomize.toolkit.fluxcd.io/kustomization_v1.json
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
   name: apps
   namespace: flux-system
 spec:

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/flux/appsecrets.h"
+
+#include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/site.h"
+#include "model/base/text.h"
+#include "model/generate/flux/fluxapps.h"
+#include "model/generate/flux/fluxobjects.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Async<FileEncryption> encryptionForCluster(SitePointer site, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
+    QString recipient = site->castle.secrets.cluster;
+    if (site->isLab) { // a rehearsal has an identity of its own
+        CASTELLO_CO_TRY(own, ensureClusterIdentity(site, stop));
+        recipient = own;
+    }
+    co_return AgeRecipient::parse(recipient).transform([&encryption](const AgeRecipient &cluster) {
+        encryption.recipients.append(cluster);
+        return encryption;
+    });
+}
+
+Async<QByteArray> encryptAppSecret(
+    SitePointer site, QString app, QByteArray previous, QStringList *notes, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(encryption, encryptionForCluster(site, stop));
+    const YamlValue before = decryptSops(previous, encryption.identities).value_or(YamlValue());
+    const QMap<QString, QString> entries = site->castle.apps.value(app).secrets;
+    YamlValue data = YamlValue::mapping();
+    for (auto it = entries.cbegin(); it != entries.cend(); ++it) {
+        CASTELLO_CO_TRY(value, site->keys->read(it.value()));
+        const YamlValue *inGit = before.find(u"data", it.key());
+        if (!value && inGit != nullptr && !site->isLab) {
+            data.insert(it.key(), *inGit);
+            notes->append(
+                Text::tr("%1 of %2 keeps its value in Git, because the key store has no “%3”")
+                    .arg(it.key(), app, it.value()));
+            continue;
+        }
+        if (!value && !site->isLab) {
+            co_return failure(ErrorCode::NotFound,
+                Text::tr("the application %1 needs a secret, and %2 has no “%3”; %4")
+                    .arg(app,
+                        site->keys->description(),
+                        it.value(),
+                        site->keys->remedy(it.value())));
+        }
+        const QString encoded = QString::fromLatin1(
+            QByteArrayView(value.value_or(Secret("rehearsal")).reveal()).toByteArray().toBase64());
+        data.insert(it.key(), encoded);
+        if (inGit == nullptr || inGit->text() != encoded) {
+            notes->append(Text::tr(
+                "the key store entry “%1” is written to Git, encrypted with SOPS, as %2 of %3")
+                    .arg(it.value(), it.key(), app));
+        }
+    }
+    YamlValue secret = kubernetesObject(u"v1"_s, u"Secret"_s, appSecretName(app), app);
+    secret.insert(u"data"_s, data);
+    const SopsRules rules = manifestRules(encryption);
+    co_return before.isNull()
+        ? encryptSops(secret, rules, encryption.now)
+        : updateSops(previous, secret, encryption.identities, rules, encryption.now);
+}
+
+} // namespace
+
+Async<AppSecrets> encryptAppSecrets(SitePointer site, WorkloadsFiles files, std::stop_token stop)
+{
+    AppSecrets secrets;
+    const QStringList apps = site->castle.apps.keys();
+    for (const QString &app : apps) {
+        if (site->castle.apps.value(app).secrets.isEmpty()) {
+            continue;
+        }
+        const QByteArray previous = files.generated.value(appSecretFile(site->castle, app));
+        const auto file = co_await encryptAppSecret(site, app, previous, &secrets.notes, stop);
+        if (!file && file.error().code == ErrorCode::Cancelled) {
+            co_return std::unexpected(file.error());
+        }
+        if (!file) {
+            secrets.obstacle = file.error();
+            secrets.notes.append(file.error().toString());
+        }
+        secrets.files.insert(app, file.value_or(previous));
+    }
+    co_return secrets;
+}
+
+} // namespace castello

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "qml/workspace/pendingedits.h"
+
+#include "model/base/text.h"
+#include "model/castle/machine.h"
+#include "model/edit/castlewriter.h"
+#include "model/edit/itempath.h"
+#include "model/edit/rename.h"
+#include "model/providers/porting.h"
+#include "model/yaml/yamlpath.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Edits = QMap<QString, PendingEdit>;
+using Settings = QMap<QStringList, QString>; ///< YAML by path
+
+/// Without groups and providers, whose settings are compared by machine.
+QMap<QString, Settings> settingsByItem(const Castle &castle)
+{
+    static const QStringList sections {u"versions"_s,
+        u"cluster"_s,
+        u"networks"_s,
+        u"components"_s,
+        u"apps"_s,
+        u"charts"_s,
+        u"gitops"_s};
+    QMap<QString, Settings> items;
+    for (const Leaf &leaf : leavesOf(castle)) {
+        if (leaf.path.size() > 1 && sections.contains(leaf.path.first())) {
+            const QString component = itemOf(u"components."_s + leaf.path.last());
+            const bool isItsVersion = leaf.path.first() == u"versions" && !component.isEmpty();
+            items[isItsVersion ? component : itemOf(joinYamlPath(leaf.path))].insert(
+                leaf.path, leaf.yaml);
+        }
+    }
+    return items;
+}
+
+QString changeText(const Settings &before, const Settings &after)
+{
+    constexpr qsizetype kShort = 12;
+    QList<QStringList> paths = after.keys();
+    paths.removeIf(
+        [&](const QStringList &path) { return before.value(path) == after.value(path); });
+    const QStringList path = paths.value(0);
+    const bool isSimple = paths.size() == 1 && before.keys() == after.keys()
+        && before[path].size() <= kShort && after[path].size() <= kShort;
+    return isSimple ? u"%1 %2 → %3"_s.arg(path.last(), before[path], after[path]) : QString();
+}
+
+QString shortNameOf(const QString &path)
+{
+    return path.isEmpty() ? Text::tr("cluster") : itemName(path);
+}
+
+void addItemEdits(const Castle &before, const Castle &after, Edits &edits)
+{
+    QMap<QString, Settings> old = settingsByItem(before);
+    for (const auto &[path, settings] : settingsByItem(after).asKeyValueRange()) {
+        const Settings was = old.take(path);
+        if (was != settings) {
+            edits[path] = {was.isEmpty() ? ItemState::Planned : ItemState::Changing,
+                shortNameOf(path),
+                changeText(was, settings)};
+        }
+    }
+    for (const QString &path : old.keys()) {
+        edits[path] = {ItemState::Leaving, shortNameOf(path)};
+    }
+}
+
+/// A deploy neither moves nor renames a machine.
+bool needsChange(const Castle &before, Machine was, const Castle &after, const Machine &machine)
+{
+    const Group *oldGroup = before.findGroup(was.groupKey);
+    const Group *group = after.findGroup(machine.groupKey);
+    was.host = machine.host;
+    was.name = machine.name;
+    was.groupKey = machine.groupKey;
+    was.preferredId = machine.preferredId;
+    return was != machine || oldGroup->labels != group->labels || oldGroup->taints != group->taints;
+}
+
+void addMachineEdits(const Castle &before, const Castle &after, const LiveState &live, Edits &edits)
+{
+    QMap<MachineId, Machine> old;
+    for (const Machine &machine : machinesOf(before)) {
+        old.insert(machine.id, machine);
+    }
+    const auto isOther = [](const QString &running, const QString &wanted) {
+        return !running.isEmpty() && running != wanted;
+    };
+    QMap<MachineId, ObservedVm> unwanted = live.world()->ownership.ours;
+    for (const Machine &machine : machinesOf(after)) {
+        const ObservedMachine seen = live.world()->world.machines.value(machine.id);
+        if (unwanted.remove(machine.id) == 0) {
+            if (!live.troubleOf(machinePath(machine))) { // else its host may only be away
+                edits[machinePath(machine)] = {ItemState::Planned, machine.name};
+            }
+        } else if (isOther(seen.talosVersion, after.versions.talos)
+            || isOther(seen.kubernetesVersion, after.versions.kubernetes)
+            || (old.contains(machine.id)
+                && needsChange(before, old.value(machine.id), after, machine))) {
+            edits[machinePath(machine)] = {ItemState::Changing, machine.name};
+        }
+    }
+    for (const auto &[id, vm] : unwanted.asKeyValueRange()) {
+        edits[id.toString()] = {ItemState::Leaving, vm.name};
+    }
+}
+
+} // namespace
+
+QMap<QString, PendingEdit> pendingEdits(const Castle &castle, const LiveState &live)
+{
+    if (!live.deployed() || live.isRunning()) {
+        return {};
+    }
+    const Castle &before = live.deployed()->castle;
+    const Castle after = castleAt(castle, live.cloud());
+    Edits edits;
+    for (const QString &path : live.deployed()->unpushedItems) {
+        edits[path]
+            = {live.wordsOfService(path).isEmpty() ? ItemState::Planned : ItemState::Changing,
+                shortNameOf(path)};
+    }
+    addItemEdits(before, after, edits);
+    addMachineEdits(before, after, live, edits);
+    return edits;
+}
+
+QString summaryOf(const QMap<QString, PendingEdit> &edits)
+{
+    constexpr qsizetype kMostNames = 3;
+    QStringList parts;
+    for (const PendingEdit &edit : edits.values().mid(0, kMostNames)) {
+        const QChar sign = edit.state == ItemState::Planned ? u'+'
+            : edit.state == ItemState::Leaving              ? u'−'
+                                                            : u'~';
+        parts.append(u"%1 %2 %3"_s.arg(sign, edit.name, edit.change).trimmed());
+    }
+    if (edits.size() > kMostNames) {
+        parts.append(Text::tr("and %n more", nullptr, int(edits.size() - kMostNames)));
+    }
+    return parts.join(u"   ");
+}
+
+} // namespace castello
