@@ -3710,6 +3710,26 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Settings…</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Log file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No program could open the log. The file is:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing has been logged yet. The file will be:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the &amp;log file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows Castello’s calls to servers, and the steps of its runs</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Mebibytes</name>
@@ -15547,6 +15567,10 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Li&amp;nes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>print each call to a server, and each wait, to standard error</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -3714,6 +3714,26 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Settings…</source>
         <translation>Impostazioni…</translation>
     </message>
+    <message>
+        <source>Log file</source>
+        <translation>File di log</translation>
+    </message>
+    <message>
+        <source>No program could open the log. The file is:</source>
+        <translation>Nessun programma ha potuto aprire il log. Il file è:</translation>
+    </message>
+    <message>
+        <source>Nothing has been logged yet. The file will be:</source>
+        <translation>Non è stato ancora registrato nulla. Il file sarà:</translation>
+    </message>
+    <message>
+        <source>Open the &amp;log file</source>
+        <translation>Apri il file di &amp;log</translation>
+    </message>
+    <message>
+        <source>Shows Castello’s calls to servers, and the steps of its runs</source>
+        <translation>Mostra le chiamate di Castello ai server e i passi delle sue esecuzioni</translation>
+    </message>
 </context>
 <context>
     <name>castello::Mebibytes</name>
@@ -15565,6 +15585,10 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Li&amp;nes</source>
         <translation>Li&amp;nee</translation>
+    </message>
+    <message>
+        <source>print each call to a server, and each wait, to standard error</source>
+        <translation>stampa su standard error ogni chiamata a un server e ogni attesa</translation>
     </message>
 </context>
 <context>

@@ -7,7 +7,9 @@
 #include "app/cli/interrupt.h"
 #include "app/cli/terminal.h"
 #include "app/startup.h"
+#include "backends/engine/folders.h"
 #include "backends/http/tlskeys.h"
+#include "backends/log/logfile.h"
 #include "backends/secrets/processsecurity.h"
 #include "model/text/suggestions.h"
 
@@ -168,6 +170,7 @@ int runApplication(int argc, char **argv)
     if (const auto ready = hardened.and_then(chooseOpenSslBackend); !ready) {
         return Console(false).fail(ready.error());
     }
+    startLog(logFile(), arguments->isVerbose);
     Console console(arguments->isJson,
         arguments->target.isEmpty() // else there are two places, and the command tells them apart
             ? providerArgument(arguments->isLab(), arguments->provider)

@@ -94,6 +94,7 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.agreedPlan = parser.value(u"plan"_s);
     arguments.from = parser.value(u"from"_s);
     arguments.cluster = parser.value(u"from-cluster"_s);
+    arguments.isVerbose = parser.isSet(u"verbose"_s);
     arguments.isJson = parser.isSet(u"json"_s);
     arguments.isConfirmed = parser.isSet(u"yes"_s);
     arguments.isDestroy = parser.isSet(u"destroy"_s);

@@ -28,6 +28,7 @@ struct Arguments
     int hours = 8760; ///< --hours: how long a certificate is valid
     std::optional<double> speed; ///< of the lab, times real time
     bool isJson = false;
+    bool isVerbose = false;
     bool isConfirmed = false; ///< --yes
     bool isDestroy = false; ///< plan --destroy
     bool isExpired = false; ///< destroy --expired

@@ -72,6 +72,9 @@ QList<OptionHelp> makeOptionHelp()
             Text::tr("how many of the latest to show first; -1 is all, 100 if not said")},
         {u"previous"_s, {}, Text::tr("of the container's run before this one")},
         {u"json"_s, {}, Text::tr("print JSON")},
+        {u"verbose"_s,
+            {},
+            Text::tr("print each call to a server, and each wait, to standard error")},
     };
 }
 
@@ -490,7 +493,13 @@ const QList<OptionHelp> &optionHelp()
 
 const QList<CommandHelp> &commandHelp()
 {
-    static const QList<CommandHelp> commands = makeCommandHelp();
+    static const QList<CommandHelp> commands = [] {
+        QList<CommandHelp> all = makeCommandHelp();
+        for (CommandHelp &command : all) {
+            command.options.append(u"verbose"_s);
+        }
+        return all;
+    }();
     return commands;
 }
 

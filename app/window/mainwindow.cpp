@@ -4,6 +4,7 @@
 
 #include "app/panels/canvas/canvasview.h"
 #include "app/providers/connectdialog.h"
+#include "app/widgets/browser.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/messagearea.h"
 #include "app/widgets/style/icons.h"
@@ -36,10 +37,13 @@
 #include "app/window/statusline.h"
 #include "app/window/welcome/welcomepage.h"
 #include "app/window/workbench.h"
+#include "backends/engine/folders.h"
 #include "model/providers/providerkind.h"
 #include "qml/canvas/models/examples.h"
 
 #include <QCloseEvent>
+#include <QDesktopServices>
+#include <QDir>
 #include <QFileInfo>
 #include <QMenuBar>
 #include <QScreen>
@@ -56,6 +60,20 @@ namespace {
 /// What a window system puts around a window, about.
 constexpr QSize kFrame(8, 40);
 constexpr int kZoomBarWidth = 180; ///< with the gap before it; messages lie beside it
+
+/// In the desktop's viewer; where that is not possible, its path is shown.
+void openLogFile(QWidget *parent)
+{
+    const QString file = logFile();
+    const bool exists = QFileInfo::exists(file);
+    if (!exists || !QDesktopServices::openUrl(QUrl::fromLocalFile(file))) {
+        showToCopy(MainWindow::tr("Log file"),
+            exists ? MainWindow::tr("No program could open the log. The file is:")
+                   : MainWindow::tr("Nothing has been logged yet. The file will be:"),
+            QDir::toNativeSeparators(file),
+            parent);
+    }
+}
 
 /// The others do something to a castle, or show something of it.
 bool isForNoCastle(const QString &command)
@@ -184,6 +202,11 @@ void MainWindow::addWindowCommands()
         tr("Lists every shortcut, to learn and to change"),
         Qt::CTRL | Qt::Key_Slash,
         [this] { showSettings(SettingsDialog::Page::Shortcuts); });
+    add(u"help.log"_s,
+        tr("Open the &log file"),
+        tr("Shows Castello’s calls to servers, and the steps of its runs"),
+        {},
+        [this] { openLogFile(this); });
     add(u"help.about"_s, tr("&About Castello"), tr("Version and licence"), {}, [this] {
         showAbout();
     });

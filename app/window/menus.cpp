@@ -175,7 +175,7 @@ void makeMenus(QMenuBar *bar,
             u"drill.lost-etcd"_s});
     fill(bar->addMenu(Text::tr("&Help")),
         actions,
-        {u"help.welcome"_s, u"help.shortcuts"_s, kSeparator, u"help.about"_s});
+        {u"help.welcome"_s, u"help.shortcuts"_s, u"help.log"_s, kSeparator, u"help.about"_s});
 }
 
 } // namespace castello

@@ -6,7 +6,9 @@
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
 #include "app/window/settings/settings.h"
+#include "backends/engine/folders.h"
 #include "backends/http/tlskeys.h"
+#include "backends/log/logfile.h"
 #include "backends/secrets/processsecurity.h"
 
 #include <QApplication>
@@ -43,6 +45,7 @@ int runWindow(int &argc, char **argv)
         QMessageBox::critical(nullptr, u"Castello"_s, ready.error().toString());
         return 1;
     }
+    startLog(logFile(), false);
     applyStyle(application);
     MainWindow window;
     window.begin(QCoreApplication::arguments().value(1)); // on Windows argv is no Unicode

@@ -27,6 +27,11 @@ QString stateFolder()
     return QStandardPaths::writableLocation(QStandardPaths::GenericStateLocation) + "/castello"_L1;
 }
 
+QString logFile()
+{
+    return stateFolder() + "/castello.log"_L1;
+}
+
 QString castleStateFolder(const QUuid &castle)
 {
     return stateFolder() + "/castles/"_L1 + castle.toString(QUuid::WithoutBraces);

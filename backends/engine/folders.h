@@ -11,6 +11,8 @@ namespace castello {
 
 /// `$XDG_STATE_HOME/castello` (or `~/.local/state/castello`): journals and the lab.
 [[nodiscard]] QString stateFolder();
+/// The log of all castles, in the state folder.
+[[nodiscard]] QString logFile();
 /// The journal and history of one castle: `castles/<id>` below the state folder.
 [[nodiscard]] QString castleStateFolder(const QUuid &castle);
 /// `$XDG_CACHE_HOME/castello/images` (or `~/.cache/castello/images`): Talos images on their way to

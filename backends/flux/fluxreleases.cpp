@@ -3,6 +3,7 @@
 #include "backends/flux/fluxreleases.h"
 
 #include "backends/http/fetching.h"
+#include "backends/log/calllog.h"
 #include "model/generate/flux/fluxmanifest.h"
 
 #include <QCoreApplication>
@@ -13,6 +14,8 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logFlux, "flux")
 
 Async<QByteArray> fetchManifest(std::shared_ptr<const HttpTransport> http,
     std::shared_ptr<const AddressMap> addresses,
@@ -46,7 +49,8 @@ Result<FluxReleases> FluxReleases::create(
     QUrl base, TlsTrust trust, std::shared_ptr<const AddressMap> addresses)
 {
     return httpsEndpoint(base).transform([&](const SocketAddress &endpoint) {
-        auto http = std::make_shared<const HttpClient>(endpoint, std::move(trust), addresses);
+        auto http
+            = std::make_shared<const HttpClient>(endpoint, std::move(trust), addresses, logFlux);
         return FluxReleases(base, std::move(http), addresses);
     });
 }

@@ -11,4 +11,4 @@ target_sources(castello_git PRIVATE
     knownhosts.cpp
     worktree.cpp
 )
-target_link_libraries(castello_git PUBLIC castello_async PRIVATE PkgConfig::LibGit2)
+target_link_libraries(castello_git PUBLIC castello_async PRIVATE castello_log PkgConfig::LibGit2)

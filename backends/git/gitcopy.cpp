@@ -44,7 +44,9 @@ Result<QString> fetchNow(const GitCopy &copy, const std::stop_token &stop)
         options.follow_redirects = login.redirects();
         options.download_tags = GIT_REMOTE_DOWNLOAD_TAGS_NONE;
         const OneText refspec('+' + branchName(copy.remote.branch) + ':' + ours);
-        const int fetched = git_remote_fetch(remote.get(), &refspec.list, &options, nullptr);
+        const int fetched = callRemote("fetch", copy.remote, [&] {
+            return git_remote_fetch(remote.get(), &refspec.list, &options, nullptr);
+        });
         if (fetched != 0) {
             return remoteFailure(fetched, copy.remote, login);
         }

@@ -4,12 +4,15 @@
 #include "backends/git/gitlogin_p.h"
 #include "backends/git/gitobjects_p.h"
 #include "backends/git/gitwire_p.h"
+#include "backends/log/calllog.h"
 
 #include <span>
 
 namespace castello::git {
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logGit, "git")
 
 /// The commit that the connected remote has the branch at; nothing when there is no such branch.
 std::optional<git_oid> advertised(git_remote *remote, const QByteArray &name)
@@ -28,6 +31,14 @@ std::optional<git_oid> advertised(git_remote *remote, const QByteArray &name)
 
 } // namespace
 
+int callRemote(const char *operation, const GitRemote &remote, const std::function<int()> &call)
+{
+    const CallLog log(logGit, QString::fromLatin1(operation), remote.branch);
+    const int code = call();
+    log.finish(code == 0 ? QStringLiteral("ok") : QStringLiteral("libgit2 error %1").arg(code));
+    return code;
+}
+
 QByteArray branchName(const QString &branch)
 {
     return "refs/heads/" + branch.toUtf8();
@@ -43,7 +54,9 @@ Result<std::optional<git_oid>> askTip(const GitRemote &remote, const std::stop_t
     options.follow_redirects = login.redirects();
     int code = git_remote_create_detached(connection.fill(), remote.url.toUtf8().constData());
     if (code == 0) {
-        code = git_remote_connect_ext(connection.get(), GIT_DIRECTION_FETCH, &options);
+        code = callRemote("ls-remote", remote, [&] {
+            return git_remote_connect_ext(connection.get(), GIT_DIRECTION_FETCH, &options);
+        });
     }
     if (code != 0) {
         return remoteFailure(code, remote, login);
@@ -65,7 +78,9 @@ Result<void> pushReference(git_repository *repository,
     int code = git_remote_create_anonymous(
         connection.fill(), repository, remote.url.toUtf8().constData());
     if (code == 0) {
-        code = git_remote_push(connection.get(), &refspec.list, &options);
+        code = callRemote("push", remote, [&] {
+            return git_remote_push(connection.get(), &refspec.list, &options);
+        });
     }
     return code != 0 || !login.refusal().isEmpty() ? remoteFailure(code, remote, login)
                                                    : Result<void>();

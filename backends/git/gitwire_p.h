@@ -7,6 +7,7 @@
 
 #include <git2.h>
 
+#include <functional>
 #include <optional>
 #include <stop_token>
 
@@ -30,6 +31,11 @@ struct OneText
     char *pointer;
     git_strarray list;
 };
+
+/// Makes one call to a remote, logs it, and returns libgit2's code. The log gets no URL, since
+/// bug reports must not name repositories.
+[[nodiscard]] int callRemote(
+    const char *operation, const GitRemote &remote, const std::function<int()> &call);
 
 /// `refs/heads/main`
 [[nodiscard]] QByteArray branchName(const QString &branch);

@@ -16,4 +16,4 @@ target_sources(castello_http PRIVATE
     tlstrust.cpp
     websocketframes.cpp
 )
-target_link_libraries(castello_http PUBLIC castello_async Qt6::Network QCoro6::Network PRIVATE OpenSSL::Crypto)
+target_link_libraries(castello_http PUBLIC castello_async castello_log Qt6::Network QCoro6::Network PRIVATE OpenSSL::Crypto)

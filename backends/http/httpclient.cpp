@@ -12,6 +12,8 @@
 
 namespace castello {
 
+CASTELLO_LOG_CATEGORY(logHttp, "http")
+
 namespace {
 
 // What would end a line of the request and begin one of somebody else's.
@@ -71,13 +73,23 @@ Async<HttpResponse> exchange(SocketAddress endpoint,
     co_return exchange.result();
 }
 
+Async<HttpResponse> logged(CallLog log, Async<HttpResponse> call)
+{
+    auto response = co_await std::move(call);
+    log.finish(statusOf(response));
+    co_return response;
+}
+
 } // namespace
 
-HttpClient::HttpClient(
-    SocketAddress endpoint, TlsTrust trust, std::shared_ptr<const AddressMap> addresses)
+HttpClient::HttpClient(SocketAddress endpoint,
+    TlsTrust trust,
+    std::shared_ptr<const AddressMap> addresses,
+    LogCategory category)
     : m_endpoint(std::move(endpoint))
     , m_trust(std::move(trust))
     , m_addresses(std::move(addresses))
+    , m_category(category)
 {
     Q_ASSERT(m_addresses);
 }
@@ -85,8 +97,16 @@ HttpClient::HttpClient(
 Async<HttpResponse> HttpClient::send(
     HttpRequest request, std::chrono::milliseconds deadline, std::stop_token stop) const
 {
-    return exchange(
-        m_endpoint, m_trust, m_addresses, std::move(request), deadline, std::move(stop));
+    CallLog log(m_category,
+        QString::fromLatin1(request.method),
+        m_endpoint.host + QString::fromLatin1(request.target));
+    return logged(std::move(log),
+        exchange(m_endpoint, m_trust, m_addresses, std::move(request), deadline, std::move(stop)));
+}
+
+QString statusOf(const Result<HttpResponse> &response)
+{
+    return response ? QString::number(response->status) : response.error().toString();
 }
 
 Result<SocketAddress> httpsEndpoint(const QUrl &url, quint16 defaultPort)

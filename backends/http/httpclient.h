@@ -4,6 +4,7 @@
 
 #include "backends/http/httptransport.h"
 #include "backends/http/tlstrust.h"
+#include "backends/log/calllog.h"
 
 #include <QUrl>
 
@@ -12,6 +13,9 @@
 #include <stop_token>
 
 namespace castello {
+
+/// For servers that belong to no backend.
+Q_DECLARE_LOGGING_CATEGORY(logHttp)
 
 /// Talks HTTP/1.1 over TLS to one endpoint: one request, one connection, never sent again by
 /// itself. QNetworkAccessManager repeats even POST and DELETE when the peer closes before it
@@ -24,7 +28,11 @@ class HttpClient : public HttpTransport
 {
 public:
     /// `addresses` leads from the endpoint to the address that is dialled; must not be null.
-    HttpClient(SocketAddress endpoint, TlsTrust trust, std::shared_ptr<const AddressMap> addresses);
+    /// `category` is null if the caller logs the calls itself.
+    HttpClient(SocketAddress endpoint,
+        TlsTrust trust,
+        std::shared_ptr<const AddressMap> addresses,
+        LogCategory category = logHttp);
 
     [[nodiscard]] SocketAddress endpoint() const override { return m_endpoint; }
 
@@ -50,7 +58,11 @@ private:
     SocketAddress m_endpoint;
     TlsTrust m_trust;
     std::shared_ptr<const AddressMap> m_addresses;
+    LogCategory m_category;
 };
+
+/// For the log: the HTTP status, or why there is no answer.
+[[nodiscard]] QString statusOf(const Result<HttpResponse> &response);
 
 /// Host and port of an https URL; the port is `defaultPort` unless given.
 /// Errors: InvalidInput (another scheme, no host, user or password in the URL).

@@ -3,6 +3,7 @@
 #include "backends/http/tcpprobe.h"
 
 #include "backends/async/pendingwork.h"
+#include "backends/http/httpclient.h"
 
 #include <QCoreApplication>
 #include <QCoroTimer>
@@ -30,6 +31,9 @@ Async<TcpPresence> probeTcp(SocketAddress address,
     QTcpSocket socket;
     QObject::connect(&socket, &QTcpSocket::connected, &over, [&over] { over.start(0); });
     QObject::connect(&socket, &QTcpSocket::errorOccurred, &over, [&over] { over.start(0); });
+    const CallLog log(logHttp,
+        QStringLiteral("TCP"),
+        QStringLiteral("%1:%2").arg(address.host).arg(address.port));
     over.start(patience);
     socket.setProxy(QNetworkProxy::NoProxy);
     socket.connectToHost(dialled->host, dialled->port);
@@ -38,6 +42,7 @@ Async<TcpPresence> probeTcp(SocketAddress address,
         co_await over;
     }
     socket.disconnect(&over); // closing it may signal once more
+    log.finish(QDebug::toString(socket.state()).section(u':', -1));
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled,
             QCoreApplication::translate("castello::Tls", "The look at %1 was cancelled.")

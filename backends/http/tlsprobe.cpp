@@ -3,6 +3,7 @@
 #include "backends/http/tlsprobe.h"
 
 #include "backends/async/pendingwork.h"
+#include "backends/http/httpclient.h"
 #include "model/base/text.h"
 
 #include <QCoroTimer>
@@ -40,6 +41,7 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
         hasFailed = true;
         over.start(0);
     });
+    const CallLog log(logHttp, QStringLiteral("TLS"), server);
     over.start(patience);
     socket.setSslConfiguration(*configuration);
     socket.setProxy(QNetworkProxy::NoProxy);
@@ -75,6 +77,7 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
                                                                   : socket.errorString(),
             {}};
     }
+    log.finish(finding.trouble ? finding.trouble->toString() : QStringLiteral("trusted"));
     co_return finding;
 }
 

@@ -3,6 +3,7 @@
 #include "backends/imagefactory/imagefactory.h"
 
 #include "backends/http/fetching.h"
+#include "backends/log/calllog.h"
 #include "model/base/text.h"
 
 #include <QJsonDocument>
@@ -13,6 +14,8 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logImageFactory, "imagefactory")
 
 using namespace std::chrono_literals;
 
@@ -129,8 +132,8 @@ Result<ImageFactory> ImageFactory::create(
     if (!endpoint) {
         return std::unexpected(std::move(endpoint).error());
     }
-    auto http
-        = std::make_shared<const HttpClient>(std::move(*endpoint), std::move(trust), addresses);
+    auto http = std::make_shared<const HttpClient>(
+        std::move(*endpoint), std::move(trust), addresses, logImageFactory);
     return ImageFactory(std::move(base), std::move(http), std::move(addresses));
 }
 

@@ -7,6 +7,7 @@
 #include "backends/kubernetes/kubernetesapi.h"
 #include "backends/kubernetes/kubernetesdrain.h"
 #include "backends/kubernetes/kubernetesjson.h"
+#include "backends/log/calllog.h"
 #include "model/base/text.h"
 
 namespace castello {
@@ -14,6 +15,8 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logKubernetes, "kubernetes")
 
 const QByteArray kAllObjects = "/api/v1/nodes"_ba;
 
@@ -98,8 +101,8 @@ Result<KubernetesClient> KubernetesClient::create(KubernetesAccess access,
         return std::unexpected(std::move(endpoint).error());
     }
     TlsTrust trust {GivenAuthorities {access.ca}, {}, access.client};
-    return KubernetesClient(
-        std::make_shared<const HttpClient>(*endpoint, std::move(trust), std::move(addresses)),
+    return KubernetesClient(std::make_shared<const HttpClient>(
+                                *endpoint, std::move(trust), std::move(addresses), logKubernetes),
         patience);
 }
 

@@ -3,6 +3,7 @@
 #include "backends/opening/makesite.h"
 
 #include "backends/engine/folders.h"
+#include "backends/log/logfile.h"
 #include "model/edit/alterations.h"
 #include "model/generate/flux/generateflux.h"
 
@@ -14,6 +15,7 @@ Result<std::shared_ptr<Site>> makeSite(const Castle &castle)
     if (!contract) {
         return std::unexpected(contract.error());
     }
+    setLoggedCastle(castle.replica ? castle.replica->origin : castle.name);
     auto site = std::make_shared<Site>();
     site->castle = castle;
     site->castleId = castleIdOrRehearsalId(castle);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/run/planrunner.h"
 
+#include "backends/log/calllog.h"
 #include "backends/run/patience.h"
 #include "backends/run/schedule.h"
 #include "model/validate/clearsecrets.h"
@@ -17,6 +18,8 @@ namespace castello {
 using namespace std::chrono;
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logRun, "run")
 
 /// What the coroutines of one run share; each of their frames keeps it alive.
 struct Run
@@ -249,6 +252,20 @@ void settle(Run &run)
         run.outcome.notDone, {}, [&place](const StepId &step) { return place.value(step); });
 }
 
+/// Also logs the events. A step that keeps waiting for the same reason is logged once.
+RunEventSink logging(RunEventSink sink)
+{
+    return
+        [sink = std::move(sink), last = QHash<StepId, QString>()](const RunEvent &event) mutable {
+            const QString said = nameOf(event.state) + u' '
+                + (event.error ? event.error->toString() : event.message);
+            if (std::exchange(last[event.step], said) != said) {
+                qCInfo(logRun).noquote() << event.step << said.trimmed();
+            }
+            sink(event);
+        };
+}
+
 } // namespace
 
 Async<RunOutcome> runPlan(Plan plan,
@@ -270,7 +287,7 @@ Async<RunOutcome> runPlan(Plan plan,
     run->journal = journal;
     run->clock = clock;
     run->options = std::move(options);
-    run->sink = std::move(sink);
+    run->sink = logging(std::move(sink));
     run->stop = std::move(stop);
     const auto wake = [run = std::weak_ptr(run)] {
         if (const auto shared = run.lock()) {

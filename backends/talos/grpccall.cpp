@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/talos/grpccall.h"
 
+#include "backends/log/calllog.h"
 #include "backends/talos/talosprobe.h"
 #include "model/base/text.h"
 
@@ -12,6 +13,8 @@ namespace castello {
 using namespace std::chrono_literals;
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logTalos, "talos")
 
 constexpr auto kProbePatience = 3s;
 
@@ -85,8 +88,10 @@ void StreamDeadline::renew(std::chrono::milliseconds pause)
     m_link.emplace(m_pause->token(), RequestStop {&m_source});
 }
 
-QCoro::Task<std::optional<QGrpcStatus>> grpcEnd(QGrpcOperation *operation, std::stop_token stop)
+QCoro::Task<std::optional<QGrpcStatus>> grpcEnd(
+    QString server, QGrpcOperation *operation, std::stop_token stop)
 {
+    const CallLog log(logTalos, operation->method(), server);
     std::optional<QGrpcStatus> end;
     if (!stop.stop_requested()) {
         QTimer resume; // awaited instead of the signal: see the head of grpccall.h
@@ -104,6 +109,7 @@ QCoro::Task<std::optional<QGrpcStatus>> grpcEnd(QGrpcOperation *operation, std::
     if (!end) {
         operation->cancel();
     }
+    log.finish(end ? QDebug::toString(end->code()).section(u':', -1) : QStringLiteral("stopped"));
     co_return end;
 }
 

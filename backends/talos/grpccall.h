@@ -51,7 +51,7 @@ constexpr std::chrono::milliseconds kUploadPause {500};
 
 /// The status with which the operation ended; nothing when it was stopped before.
 [[nodiscard]] QCoro::Task<std::optional<QGrpcStatus>> grpcEnd(
-    QGrpcOperation *operation, std::stop_token stop);
+    QString server, QGrpcOperation *operation, std::stop_token stop);
 
 /// Puts in words why a call ended without success (`status` empty = stopped); `deadline` outlives
 /// the task.
@@ -116,7 +116,8 @@ GrpcTask<Reply> callUnary(std::shared_ptr<const TalosConnection> connection,
     Client client;
     client.attachChannel(*channel);
     const auto operation = (client.*method)(request, QGrpcCallOptions());
-    const auto status = co_await grpcEnd(operation.get(), deadline.token());
+    const auto status
+        = co_await grpcEnd(connection->endpoint.host, operation.get(), deadline.token());
     if (!status || !status->isOk()) {
         auto why = co_await explainGrpcEnd(connection, *dialled, status, effect, &deadline, stop);
         co_return std::unexpected(std::move(why));
@@ -158,7 +159,7 @@ GrpcTask<QList<Reply>> callStream(std::shared_ptr<const TalosConnection> connect
             replies.append(std::move(*reply));
         }
     });
-    const auto status = co_await grpcEnd(stream.get(), deadline.token());
+    const auto status = co_await grpcEnd(connection->endpoint.host, stream.get(), deadline.token());
     if (isGarbled) {
         co_return std::unexpected(garbledAnswer(*connection, Effect::Reads));
     }
@@ -209,7 +210,7 @@ GrpcTask<void> callLongStream(std::shared_ptr<const TalosConnection> connection,
             deadline.requestStop();
         }
     });
-    const auto status = co_await grpcEnd(stream.get(), deadline.token());
+    const auto status = co_await grpcEnd(connection->endpoint.host, stream.get(), deadline.token());
     if (trouble) {
         co_return std::unexpected(*std::move(trouble));
     }
@@ -265,7 +266,7 @@ GrpcTask<Reply> callUpload(std::shared_ptr<const TalosConnection> connection,
         }
     });
     pump.start(0);
-    const auto status = co_await grpcEnd(stream.get(), deadline.token());
+    const auto status = co_await grpcEnd(connection->endpoint.host, stream.get(), deadline.token());
     pump.stop();
     if (trouble) {
         co_return std::unexpected(GrpcFailure {*std::move(trouble)});

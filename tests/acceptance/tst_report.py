@@ -56,7 +56,8 @@ class Reports(SampleCase):
 
         shown = self.ok(self.bench.run("report", self.castle, "--yes", *on_lab())).out
         with tarfile.open(self.archive) as archive:
-            self.assertEqual(archive.getnames(), ["castle.yaml", "journal.jsonl", "peers.json", "plan.json", "versions.json"])
+            self.assertEqual(archive.getnames(),
+                             ["castello.log", "castle.yaml", "journal.jsonl", "peers.json", "plan.json", "versions.json"])
             for name in archive.getnames():
                 self.assertIn((archive.extractfile(name) or self.fail(name)).read().decode(), shown)
         for said in ("kept", "run-ends", "back-off | exec format error", "Error running | invalid kernel flag", '"9.2"'):

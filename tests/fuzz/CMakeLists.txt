@@ -98,7 +98,7 @@ castello_add_fuzzer(fuzz_knownhosts LIBRARY castello_git INPUTS 1000000
 castello_add_fuzzer(fuzz_gitconfig LIBRARY castello_git INPUTS 20000
     SOURCES backends/git/giterror.cpp backends/git/gitlogin.cpp backends/git/gitobjects.cpp backends/git/gitwire.cpp
         backends/git/knownhosts.cpp backends/git/worktree.cpp
-    LINK castello_async PkgConfig::LibGit2)
+    LINK castello_async castello_log PkgConfig::LibGit2)
 
 if(CASTELLO_FUZZ)
     get_property(fuzzers GLOBAL PROPERTY castello_fuzzers)

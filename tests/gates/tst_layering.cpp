@@ -35,14 +35,15 @@ namespace {
 const QList<Layer> &layers()
 {
     static const QStringList allBackends {u"backends/"_s};
-    static const QStringList common {u"backends/async/"_s, u"backends/http/"_s};
+    static const QStringList common {u"backends/async/"_s, u"backends/http/"_s, u"backends/log/"_s};
     static const QList<Layer> table {
         {u"model/"_s, {}},
         {u"qml/"_s, {}},
         {u"app/"_s, {u"qml/"_s, u"backends/"_s}},
         {u"backends/archive/"_s, {}},
         {u"backends/async/"_s, {}},
-        {u"backends/http/"_s, {u"backends/async/"_s}},
+        {u"backends/log/"_s, {}},
+        {u"backends/http/"_s, {u"backends/async/"_s, u"backends/log/"_s}},
         {u"backends/flux/"_s, common},
         {u"backends/imagefactory/"_s, common},
         {u"backends/kubernetes/"_s, common},

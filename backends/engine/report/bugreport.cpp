@@ -7,6 +7,7 @@
 #include "backends/engine/observer.h"
 #include "backends/engine/report/redaction.h"
 #include "backends/engine/site.h"
+#include "backends/log/logfile.h"
 #include "backends/providers/provider.h"
 #include "backends/run/journal.h"
 #include "model/base/text.h"
@@ -45,6 +46,16 @@ QByteArray lastJournal(const QString &folder, const Redaction &redaction)
         }
     }
     return lines;
+}
+
+QByteArray lastLogLines(const Castle &castle, const Redaction &redaction)
+{
+    constexpr qsizetype kLines = 1000;
+    QString text;
+    for (const QString &line : readLog(logFile(), castle.name, kLines)) {
+        text += redaction.of(line).toString() + u'\n';
+    }
+    return text.toUtf8();
 }
 
 Async<QJsonObject> lastWords(SitePointer site, std::stop_token stop)
@@ -103,6 +114,7 @@ Async<BugReport> collectBugReport(Castle castle, Result<SitePointer> site, std::
         report.insert(name, QJsonDocument(redaction.of(object).toObject()).toJson());
     };
     report.insert("castle.yaml", redaction.castleFile());
+    report.insert("castello.log", lastLogLines(castle, redaction));
     report.insert("journal.jsonl",
         lastJournal(site ? (*site)->stateFolder : journalFolderOf(castle, false), redaction));
     QJsonObject releases;

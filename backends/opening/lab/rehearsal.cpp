@@ -67,7 +67,7 @@ Result<void> connectToLabAws(Site &site, const LabCredentials &credentials)
                                   aws::fixedKeys({credentials.awsKeyId, credentials.password}),
                                   std::make_shared<LabClock>(site)},
             [&](const SocketAddress &endpoint) {
-                return std::make_shared<const HttpClient>(endpoint, trust, site.addresses);
+                return std::make_shared<const HttpClient>(endpoint, trust, site.addresses, nullptr);
             });
     return client.transform([&site](const aws::Client &it) {
         site.providers.insert(site.castle.replica->provider, makeAws(it, site.castle, site.clock));

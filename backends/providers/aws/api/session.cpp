@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/hostheader.h"
+#include "backends/http/httpclient.h"
+#include "backends/log/calllog.h"
 #include "backends/providers/aws/api/session_p.h"
 #include "backends/providers/aws/api/signature.h"
 #include "model/base/text.h"
@@ -16,6 +18,8 @@ using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logAws, "aws")
 
 // Source: botocore 1.45, retries/standard.py.
 constexpr Backoff kAfterFault {50ms, 20s, 2};
@@ -84,10 +88,12 @@ QCoro::Task<Attempt> attemptOnce(
     const ServiceFacts &facts = factsOf(errand.service);
     const SigningScope scope {
         connection.region.toLatin1(), QString(facts.name).toLatin1(), session->now()};
+    const CallLog log(logAws, errand.action, server.host);
     const auto response
         = co_await http->send(signedRequest(errand.request, hostHeaderFor(server), keys, scope),
             connection.deadline,
             stop);
+    log.finish(statusOf(response));
     if (!response) {
         co_return Attempt {std::unexpected(asSeenByErrand(response.error(), errand, server.host))};
     }
@@ -198,6 +204,8 @@ Async<Answer> attemptAll(std::shared_ptr<Session> session,
         if (!wait) {
             co_return std::move(attempt.result);
         }
+        qCInfo(logAws).noquote() << "repeating" << errand.action << "in" << wait->count()
+                                 << "ms:" << attempt.result.error().toString();
         CASTELLO_CO_CHECK(session->connection.clock->sleepFor(*wait, stop));
     }
 }

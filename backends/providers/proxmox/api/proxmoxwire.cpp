@@ -3,6 +3,7 @@
 #include "backends/providers/proxmox/api/proxmoxwire.h"
 
 #include "backends/async/gate.h"
+#include "backends/log/calllog.h"
 #include "backends/providers/proxmox/api/proxmoxerror.h"
 #include "model/base/text.h"
 #include "model/providers/proxmox/proxmoxsettings.h"
@@ -16,6 +17,8 @@
 namespace castello {
 
 namespace {
+
+CASTELLO_LOG_CATEGORY(logProxmox, "proxmox")
 
 /// Lets a server have kRequestsAtOnce of all requests, those for its fellow hosts included: it
 /// passes them on, and holds them until they are answered. A request's deadline begins when its
@@ -157,7 +160,7 @@ Result<ProxmoxWire> ProxmoxWire::create(
     }
     return create(connection,
         std::make_shared<const HttpClient>(
-            std::move(*endpoint), connection.trust, std::move(addresses)));
+            std::move(*endpoint), connection.trust, std::move(addresses), logProxmox));
 }
 
 Result<ProxmoxWire> ProxmoxWire::create(
