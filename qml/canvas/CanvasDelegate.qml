@@ -20,12 +20,14 @@ Item {
     required property bool current
 
     required property CanvasViewModel canvas
+    readonly property real zoom: canvas.viewport.zoom
 
-    height: area.height
+    // In pixels, because Qt ignores `scale` in the size that it gives to screen readers.
+    height: area.height * zoom
     objectName: "canvasItem." + key
-    width: area.width
-    x: area.x
-    y: area.y
+    width: area.width * zoom
+    x: area.x * zoom
+    y: area.y * zoom
 
     Accessible.role: path === "" ? Accessible.Grouping : Accessible.ListItem
     Accessible.name: spokenName
@@ -38,10 +40,10 @@ Item {
 
     Loader {
         active: root.count >= 0
-        height: root.counterArea.height
-        width: root.counterArea.width
-        x: root.counterArea.x - root.area.x
-        y: root.counterArea.y - root.area.y
+        height: root.counterArea.height * root.zoom
+        width: root.counterArea.width * root.zoom
+        x: (root.counterArea.x - root.area.x) * root.zoom
+        y: (root.counterArea.y - root.area.y) * root.zoom
 
         sourceComponent: CountStepper {
             count: root.count

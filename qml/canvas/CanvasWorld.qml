@@ -13,8 +13,6 @@ Item {
     readonly property CanvasViewport viewport: canvas.viewport
 
     objectName: "canvasWorld"
-    scale: viewport.zoom
-    transformOrigin: Item.TopLeft
     x: viewport.pan.x
     y: viewport.pan.y
 

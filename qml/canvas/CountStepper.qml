@@ -18,7 +18,7 @@ Item {
         id: button
 
         height: parent.height
-        width: 30
+        width: parent.width * 0.36
 
         Rectangle {
             anchors.fill: parent
@@ -26,7 +26,7 @@ Item {
             border.color: Theme.accent
             border.width: button.activeFocus ? 2 : 1
             color: Qt.alpha(Theme.accent, button.isPressed ? 0.25 : 0.1)
-            radius: 8
+            radius: height / 3
             visible: button.isHovered || button.activeFocus
         }
     }

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
-"""The real window on a real screen with OpenGL, by mouse and keyboard: from the welcome page to a cluster and back."""
+"""The real window on a real screen, by mouse and keyboard: from the welcome page to a cluster and back."""
 
 import sys
 import unittest

@@ -14,6 +14,7 @@
 #include <QMenu>
 #include <QQmlComponent>
 #include <QQmlEngine>
+#include <QQuickItem>
 #include <QQuickWidget>
 #include <QQuickWindow>
 
@@ -116,7 +117,11 @@ bool CanvasView::eventFilter(QObject *watched, QEvent *event)
     if (watched == m_quick && event->type() == QEvent::KeyPress) {
         const auto *press = static_cast<QKeyEvent *>(event);
         const bool isTab = press->key() == Qt::Key_Tab || press->key() == Qt::Key_Backtab;
-        return isTab && m_viewModel.keys()->press(press->key(), press->modifiers());
+        if (!isTab || !m_viewModel.keys()->press(press->key(), press->modifiers())) {
+            return false;
+        }
+        m_quick->rootObject()->forceActiveFocus(); // else Enter would press the last button
+        return true;
     }
     if (watched == m_quick && (event->type() == QEvent::Show || event->type() == QEvent::Resize)) {
         m_viewModel.catchUp(); // it draws now, and a castle that was opened just now belongs in

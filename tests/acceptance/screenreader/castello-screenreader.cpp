@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // What a screen reader sees of the window, over the real accessibility bus: started by
-// tst_screenreader.py beside a window that shows the sample. The tests are steps of one sitting.
+// tst_screenreader.py beside a window that shows the first example. The tests are steps of one
+// sitting.
 #include "model/castle/machine.h"
 #include "model/document/castledocument.h"
 #include "tests/acceptance/screenreader/accessibilitybus.h"
-#include "tests/support/sample.h"
+#include "tests/support/files.h"
+#include "tests/support/places.h"
 #include "tests/support/spokenname.h"
 
 #include <QSet>
@@ -42,14 +44,17 @@ QStringList itemsOf(const Castle &castle)
         names.append(u"Network "_s + network);
     }
     if (castle.cluster.endpoint.vip) {
-        names.append(u"Endpoint VIP "_s + castle.cluster.endpoint.vip->toString());
+        names.append(u"Endpoint API VIP "_s + castle.cluster.endpoint.vip->toString());
     }
     const Components &components = castle.components;
     names.append(components.longhorn ? QStringList {u"Longhorn"_s} : QStringList());
-    names.append(components.metallb ? QStringList {u"Load balancer"_s} : QStringList());
-    names.append(components.traefik ? QStringList {u"Ingress"_s} : QStringList());
-    names.append(components.certManager ? QStringList {u"Certificates"_s} : QStringList());
+    names.append(components.metallb ? QStringList {u"MetalLB"_s} : QStringList());
+    names.append(components.traefik ? QStringList {u"Traefik"_s} : QStringList());
+    names.append(components.certManager ? QStringList {u"cert-manager"_s} : QStringList());
     names.append(castle.versions.flux.isEmpty() ? QStringList() : QStringList {u"Flux"_s});
+    for (const QString &app : castle.apps.keys()) {
+        names.append(u"Application "_s + app);
+    }
     for (const auto &repository :
         {std::optional<GitRepository>(castle.gitops.infrastructure), castle.gitops.workloads}) {
         if (repository) {
@@ -122,7 +127,9 @@ private:
 void ScreenReader::initTestCase()
 {
     QVERIFY2(m_bus.problem().isEmpty(), qPrintable(m_bus.problem()));
-    m_castle = *CastleDocument::fromText(sampleCastleText()).castle();
+    m_castle = *CastleDocument::fromText(
+        contentOf(sourcePath(u"resources/samples/homelab.castle.yaml"_s)))
+                    .castle();
     QVERIFY(m_bus.find(m_castle.name + u'*', u"frame"_s));
     QVERIFY(m_bus.find(u"Host *"_s, u"list item"_s)); // the canvas is there too
 }
@@ -219,7 +226,7 @@ void ScreenReader::choosingAnItemShowsItsForm_data()
 {
     QTest::addColumn<QString>("item");
     QTest::addColumn<QString>("field");
-    QTest::newRow("host") << u"Host pve"_s << u"Name"_s;
+    QTest::newRow("host") << u"Host pve1"_s << u"Name"_s;
     QTest::newRow("group") << u"Group worker"_s << u"Count"_s;
     QTest::newRow("machine") << u"Worker worker-2"_s << u"Cores"_s;
     QTest::newRow("network") << u"Network lan"_s << u"Gateway"_s;

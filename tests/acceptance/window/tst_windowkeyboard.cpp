@@ -155,7 +155,7 @@ void TestWindowKeyboard::renamesAGroup()
 {
     m_driver->key(Qt::Key_0, Qt::AltModifier);
     m_driver->key(Qt::Key_F2);
-    QCOMPARE(m_driver->focus()->objectName(), u"field.name"_s);
+    QCOMPARE(m_driver->focus()->objectName(), u"nameEditor"_s);
     m_driver->type(u"crew"_s);
     m_driver->key(Qt::Key_Return);
     QTRY_COMPARE(workspace().selection.current(), u"groups.crew"_s);
