@@ -69,6 +69,7 @@ class RealWindow(unittest.TestCase):
         self.screen.find("No problems: this castle can be planned and deployed.", "label")
 
     def test_5_previews_a_machine(self):
+        self.screen.click("Bring all into view")  # the Problems panel has covered the workers
         self.screen.click("Worker worker-2", "list item")
         self.screen.find("worker-2.yaml", "page tab")
 

@@ -1,19 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "app/panels/canvas/canvasview.h"
-#include "app/window/commands/canvascommands.h"
-#include "app/window/workbench.h"
 #include "model/providers/proxmox/proxmoxkind.h"
-#include "tests/support/files.h"
-#include "tests/support/panels.h"
-#include "tests/support/places.h"
+#include "tests/app/panels/canvas/drawingstage.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 #include "tests/support/unplugging.h"
 
 #include <QAbstractButton>
-#include <QClipboard>
-#include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -33,12 +26,12 @@ const HostRef kPve2 {u"home"_s, u"pve2"_s};
 } // namespace
 
 /// Drawing a castle in the window, by the mouse alone and by the keyboard alone.
-class TestDrawing : public QObject
+class TestDrawing : public QObject, test::DrawingStage
 {
     Q_OBJECT
 private Q_SLOTS:
-    void init();
-    void cleanup();
+    void init() { openWindow(); }
+    void cleanup() { closeWindow(); }
     void byMouse();
     void byKeyboard();
     void aDropSaysWhyItDoesNotGo();
@@ -54,129 +47,7 @@ private Q_SLOTS:
     void theMenuHasAllCommands();
     void aHostLiesWhereItWasDropped();
     void droppedThingsLieWhereAPersonArranges();
-    void aBandOverMachinesSparesTheirGroup();
-    void aRefusedLineSaysWhy();
-    void aLineAsksForItsValues();
-    void deletingALineRemovesItsSetting();
-    void renamesInPlace();
-    void copiesIntoAnotherCastle();
-    void notesAndFramesAreStepsOfUndo();
-
-private:
-    [[nodiscard]] QAbstractButton *tile(const QString &id) const;
-    [[nodiscard]] CanvasViewModel *canvas() const { return m_bench->canvas()->viewModel(); }
-    [[nodiscard]] const Castle &castle() const { return m_workspace->session.castle(); }
-    [[nodiscard]] QWidget *quick() const;
-    [[nodiscard]] QPoint inView(const QPointF &scene) const
-    {
-        return canvas()->viewport()->toView(scene).toPoint();
-    }
-    [[nodiscard]] QRectF area(const QString &key) const
-    {
-        return canvas()->items()->find(key)->area;
-    }
-    void openHomeLab()
-    {
-        open(test::contentOf(test::sourcePath(u"resources/samples/homelab.castle.yaml"_s)));
-    }
-    /// Where an item of the scene is on the canvas; `offset` from its middle, in scene units.
-    [[nodiscard]] QPoint at(const QString &key, const QPointF &offset = {}) const;
-    void dragTile(const QString &id, const QPoint &to);
-    void dropTile(const QString &id, const QPoint &to);
-    void drag(const QPoint &from, const QPoint &to, Qt::KeyboardModifiers modifiers = {});
-    void press(int key, Qt::KeyboardModifiers modifiers = {});
-    void open(const QByteArray &text);
-
-    std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<ActionRegistry> m_actions;
-    std::unique_ptr<Workbench> m_bench;
 };
-
-void TestDrawing::init()
-{
-    m_workspace = std::make_unique<Workspace>();
-    m_actions = std::make_unique<ActionRegistry>();
-    m_bench = std::make_unique<Workbench>(m_workspace.get(), m_actions.get());
-    new CanvasCommands(m_workspace.get(), m_bench->canvas(), m_actions.get());
-    m_bench->resize(1400, 860);
-    m_bench->show();
-    m_bench->activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(m_bench.get()));
-    QVERIFY(test::waitForPanels(m_bench.get()));
-}
-
-void TestDrawing::cleanup()
-{
-    m_bench.reset();
-    m_actions.reset();
-    m_workspace.reset();
-}
-
-QAbstractButton *TestDrawing::tile(const QString &id) const
-{
-    return m_bench->findChild<QAbstractButton *>(u"paletteTile."_s + id);
-}
-
-QWidget *TestDrawing::quick() const
-{
-    return m_bench->findChild<QWidget *>(u"canvasQuick"_s);
-}
-
-QPoint TestDrawing::at(const QString &key, const QPointF &offset) const
-{
-    canvas()->update();
-    const CanvasItem *item = canvas()->items()->find(key);
-    return item == nullptr ? QPoint(-1, -1)
-                           : canvas()->viewport()->toView(item->area.center() + offset).toPoint();
-}
-
-void TestDrawing::dragTile(const QString &id, const QPoint &to)
-{
-    QAbstractButton *from = tile(id);
-    const QPoint global = quick()->mapToGlobal(to);
-    QTest::mousePress(from, Qt::LeftButton, {}, from->rect().center());
-    QTest::mouseMove(from, from->rect().center() + QPoint(30, 0));
-    QTest::mouseMove(from, from->mapFromGlobal(global));
-}
-
-void TestDrawing::dropTile(const QString &id, const QPoint &to)
-{
-    dragTile(id, to);
-    QAbstractButton *from = tile(id);
-    const QPoint global = quick()->mapToGlobal(to);
-    QTest::mouseRelease(from, Qt::LeftButton, {}, from->mapFromGlobal(global));
-    canvas()->update();
-}
-
-void TestDrawing::drag(const QPoint &from, const QPoint &to, Qt::KeyboardModifiers modifiers)
-{
-    QTest::mousePress(quick(), Qt::LeftButton, modifiers, from);
-    // QTest::mouseMove knows no modifiers.
-    for (const QPoint &point : {from + QPoint(15, 0), to}) {
-        QMouseEvent move(QEvent::MouseMove,
-            QPointF(point),
-            quick()->mapToGlobal(QPointF(point)),
-            Qt::NoButton,
-            Qt::LeftButton,
-            modifiers);
-        QApplication::sendEvent(quick(), &move);
-    }
-    QTest::mouseRelease(quick(), Qt::LeftButton, modifiers, to);
-    canvas()->update();
-}
-
-void TestDrawing::press(int key, Qt::KeyboardModifiers modifiers)
-{
-    QTest::keyClick(QApplication::focusWidget(), Qt::Key(key), modifiers);
-    canvas()->update();
-}
-
-void TestDrawing::open(const QByteArray &text)
-{
-    m_workspace->session.start(text);
-    canvas()->update();
-    canvas()->zoomToFit();
-}
 
 void TestDrawing::byMouse()
 {
@@ -507,127 +378,6 @@ void TestDrawing::droppedThingsLieWhereAPersonArranges()
     dropTile(u"network"_s, inView(area(u"networks.storage"_s).topLeft()));
     QVERIFY(area(u"networks.lan"_s).top() < area(u"networks.lan2"_s).top());
     QVERIFY(area(u"networks.lan2"_s).top() < area(u"networks.storage"_s).top());
-}
-
-void TestDrawing::aBandOverMachinesSparesTheirGroup()
-{
-    openHomeLab();
-    const QString last = machinePath(u"cp"_s, u"cp-2"_s);
-    drag(inView(area(u"groups.cp"_s).topLeft() - QPointF(6, 6)),
-        inView({area(last).right(), area(u"groups.cp"_s).bottom() + 4}));
-    QCOMPARE(m_workspace->selection.paths(), (QStringList {machinePath(u"cp"_s, u"cp-1"_s), last}));
-}
-
-void TestDrawing::aRefusedLineSaysWhy()
-{
-    openHomeLab();
-    const QRectF traefik = area(u"components.traefik"_s);
-    QTest::mousePress(quick(), Qt::LeftButton, {}, inView({traefik.right(), traefik.center().y()}));
-    QTest::mouseMove(quick(), at(u"components.longhorn"_s));
-    QVERIFY(canvas()->gestures()->isLine() && !canvas()->gestures()->isAccepted());
-    QVERIFY(canvas()->gestures()->message().contains(u"routes a host name"));
-    QTest::mouseRelease(quick(), Qt::LeftButton, {}, at(u"components.longhorn"_s));
-    QCOMPARE(m_workspace->session.undoStack()->count(), 0);
-}
-
-void TestDrawing::aLineAsksForItsValues()
-{
-    openHomeLab();
-    m_workspace->selection.select(u"apps.blog"_s);
-    quick()->setFocus();
-    press(Qt::Key_C);
-    press(Qt::Key_Return); // only Longhorn takes it
-    auto *size = m_bench->findChild<QLineEdit *>(u"linkSize"_s);
-    QVERIFY(size != nullptr);
-    size->setText(u"much"_s);
-    QTest::keyClick(size, Qt::Key_Return);
-    QVERIFY(size->isVisible() && !m_bench->findChild<QLabel *>(u"linkError"_s)->text().isEmpty());
-    size->setText(u"2 GiB"_s);
-    QTest::keyClick(size, Qt::Key_Return);
-    QVERIFY((castle().apps.value(u"blog"_s).volumes.value(u"data"_s)
-        == AppVolume {Mebibytes {2048}, u"/data"_s, AccessMode::ReadWriteMany}));
-    QCOMPARE(m_workspace->session.undoStack()->count(), 1);
-}
-
-void TestDrawing::deletingALineRemovesItsSetting()
-{
-    openHomeLab();
-    const QRectF blog = area(u"apps.blog"_s);
-    QTest::mouseClick(quick(), Qt::LeftButton, {}, inView({blog.left() - 60, blog.center().y()}));
-    quick()->setFocus();
-    press(Qt::Key_Delete);
-    QCOMPARE(castle().apps.value(u"blog"_s).host, QString());
-
-    m_workspace->selection.select(u"apps.wiki"_s);
-    press(Qt::Key_L);
-    press(Qt::Key_L);
-    QCOMPARE(m_workspace->selection.current(), u"apps.wiki.volumes.data"_s);
-    press(Qt::Key_Delete);
-    QVERIFY(castle().apps.value(u"wiki"_s).volumes.isEmpty());
-    QCOMPARE(m_workspace->session.undoStack()->count(), 2);
-}
-
-void TestDrawing::renamesInPlace()
-{
-    openHomeLab();
-    const QString machine = machinePath(u"worker"_s, u"worker-2"_s);
-    m_workspace->selection.select(machine);
-    quick()->setFocus();
-    press(Qt::Key_F2);
-    QTest::keyClicks(QApplication::focusWidget(), u"No name\r"_s);
-    QCOMPARE(QApplication::focusWidget()->objectName(), u"nameEditor"_s); // refused
-    press(Qt::Key_Escape);
-    QCOMPARE(m_workspace->session.undoStack()->count(), 0);
-
-    press(Qt::Key_F2);
-    QTest::keyClicks(QApplication::focusWidget(), u"oak"_s);
-    press(Qt::Key_Return);
-    QCOMPARE(canvas()->items()->find(machine)->title, u"oak"_s);
-    QCOMPARE(m_workspace->session.undoStack()->count(), 1);
-    QVERIFY(quick()->hasFocus());
-}
-
-void TestDrawing::copiesIntoAnotherCastle()
-{
-    openHomeLab();
-    const App wiki = castle().apps.value(u"wiki"_s);
-    m_workspace->selection.set({u"apps.wiki"_s, hostPath(kPve2)});
-    quick()->setFocus();
-    press(Qt::Key_X, Qt::ControlModifier);
-    QVERIFY(!castle().apps.contains(u"wiki"_s) && castle().hosts().contains(kPve2));
-    QVERIFY(QGuiApplication::clipboard()->text().contains(u"mountPath: /storage"));
-
-    open(test::sampleCastleText());
-    press(Qt::Key_V, Qt::ControlModifier);
-    QVERIFY(castle().apps.value(u"wiki"_s) == wiki);
-    QVERIFY(!hasErrors(m_workspace->session.diagnostics()));
-    QCOMPARE(m_workspace->session.undoStack()->count(), 1);
-}
-
-void TestDrawing::notesAndFramesAreStepsOfUndo()
-{
-    openHomeLab();
-    const QByteArray text = m_workspace->session.text();
-    const CanvasLayout &layout = m_workspace->session.layout();
-    const QString frame = u"notes.1"_s;
-    dropTile(u"frame"_s, at(u"apps.wiki"_s));
-    QCOMPARE(canvas()->itemAt(area(u"apps.wiki"_s).center()), u"apps.wiki"_s);
-    const QSizeF size = area(frame).size();
-    drag(inView(area(frame).bottomRight() - QPointF(4, 4)),
-        inView(area(frame).bottomRight() + QPointF(56, -4)));
-    quick()->setFocus();
-    press(Qt::Key_Down, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(area(frame).size(), size + QSizeF(60, 20));
-    press(Qt::Key_F2);
-    QTest::keyClicks(QApplication::focusWidget(), u"Public\r"_s);
-    QCOMPARE(layout.notes.value(frame).text, u"Public"_s);
-    canvas()->layoutAutomatically();
-    QVERIFY(layout.positions.contains(frame));
-
-    press(Qt::Key_Delete);
-    QVERIFY(layout == CanvasLayout());
-    QCOMPARE(m_workspace->session.text(), text);
-    QCOMPARE(m_workspace->session.undoStack()->count(), 5);
 }
 
 QTEST_MAIN(TestDrawing)

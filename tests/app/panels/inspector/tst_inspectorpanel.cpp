@@ -2,12 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/findingcard.h"
 #include "app/panels/inspector/inspectorpanel.h"
-#include "app/panels/outline/outlinetree.h"
 #include "model/edit/gestures.h"
 #include "model/edit/newcastle.h"
 #include "qml/theme/theme.h"
-#include "tests/support/files.h"
-#include "tests/support/places.h"
+#include "tests/app/panels/inspector/inspectorstage.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -33,16 +31,11 @@ using namespace castello;
 using namespace Qt::StringLiterals;
 
 /// Drives the inspector by the keyboard and looks at the text of the castle.
-class TestInspectorPanel : public QObject
+class TestInspectorPanel : public QObject, test::InspectorStage
 {
     Q_OBJECT
 private Q_SLOTS:
-    void visitingAFieldChangesNothing_data();
-    void visitingAFieldChangesNothing();
-    void anOptionalNumberCanBeEmptied();
-    void renamingANetworkLeavesNoOldOne();
-    void aLineShowsItsSetting();
-    void init();
+    void init() { openPanel(); }
     void cleanup();
     void writesANumberAsOneStep();
     void writesAnAmountWithItsUnit();
@@ -75,110 +68,14 @@ private Q_SLOTS:
     void endsWhereItBeganAfterRandomEdits();
 
 private:
-    template <class T = QWidget>
-    [[nodiscard]] T *find(const QString &name) const
-    {
-        for (T *widget : m_panel->findChildren<T *>(name)) {
-            if (widget->isVisibleTo(m_panel.get())) {
-                return widget;
-            }
-        }
-        return nullptr;
-    }
     void type(const QString &field, const QString &text) const;
     /// The world holds the VM 421 of worker-2, which is being backed up.
     void showVm();
     Q_INVOKABLE void keepUrl(const QUrl &url) { m_urls.append(url.toEncoded()); }
-    [[nodiscard]] DocumentSession &session() const { return m_workspace->session; }
     [[nodiscard]] QString error(const QString &field) const;
 
-    std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<InspectorPanel> m_panel;
     QByteArrayList m_urls; ///< that a browser was to show
 };
-
-void TestInspectorPanel::init()
-{
-    m_workspace = std::make_unique<Workspace>();
-    session().start(test::sampleCastleText());
-    m_panel = std::make_unique<InspectorPanel>(m_workspace.get());
-    m_panel->resize(300, 700);
-    m_panel->show();
-    QVERIFY(QTest::qWaitForWindowActive(m_panel.get()));
-}
-
-void TestInspectorPanel::visitingAFieldChangesNothing_data()
-{
-    QTest::addColumn<QString>("file");
-    QTest::newRow("every section of the schema") << u"tests/data/everykey/deployed.castle.yaml"_s;
-    QTest::newRow("several hosts and networks") << u"resources/samples/homelab.castle.yaml"_s;
-}
-
-void TestInspectorPanel::visitingAFieldChangesNothing()
-{
-    QFETCH(const QString, file);
-    session().start(test::contentOf(test::sourcePath(file)));
-    find<QPushButton>(u"inspectorAdvanced"_s)->setChecked(true);
-    QList<QStringList> selections {
-        {u"groups.worker"_s, u"groups."_s + session().castle().groups.first().key}};
-    for (QList open {outlineOf(session().castle(), {}, m_workspace->live)}; !open.isEmpty();) {
-        const OutlineItem item = open.takeLast();
-        selections.append(item.path.isEmpty() ? QStringList() : QStringList {item.path});
-        open += item.children;
-    }
-    int visits = 0;
-    for (const QStringList &selection : std::as_const(selections)) {
-        m_workspace->selection.set(selection);
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-        for (QWidget *input :
-            m_panel->findChildren<QWidget *>(QRegularExpression(u"^field\\."_s))) {
-            for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Return}) {
-                input->setFocus();
-                QVERIFY(input->hasFocus());
-                QTest::keyClick(input, key);
-                input->clearFocus();
-                QVERIFY2(session().undoStack()->count() == 0,
-                    qPrintable(session().undoStack()->undoText()));
-            }
-            ++visits;
-        }
-    }
-    QCOMPARE_GT(visits, 120);
-}
-
-void TestInspectorPanel::anOptionalNumberCanBeEmptied()
-{
-    const QByteArray before = session().text();
-    m_workspace->selection.select(u"networks.lan"_s);
-    auto *vlan = find<QSpinBox>(u"field.vlan"_s);
-    QCOMPARE(vlan->text(), QString());
-    vlan->setFocus();
-    QTest::keyClicks(vlan, u"20\r"_s);
-    QCOMPARE(session().castle().networks.first().vlan, 20);
-    vlan->selectAll();
-    QTest::keyClick(vlan, Qt::Key_Delete);
-    QTest::keyClick(vlan, Qt::Key_Tab);
-    QCOMPARE(session().text(), before);
-}
-
-void TestInspectorPanel::renamingANetworkLeavesNoOldOne()
-{
-    m_workspace->selection.select(u"networks.lan"_s);
-    m_panel->editName();
-    QTest::keyClicks(QApplication::focusWidget(), u"house\r"_s);
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    QVERIFY(session().isReadable());
-    QCOMPARE(session().castle().networks.keys(), QStringList {u"house"_s});
-    QCOMPARE(session().undoStack()->count(), 1);
-}
-
-void TestInspectorPanel::aLineShowsItsSetting()
-{
-    m_workspace->selection.select(u"groups.worker.addresses.lan"_s);
-    QVERIFY(find(u"field.addresses.lan"_s) && !find(u"field.count"_s));
-    find<QPushButton>(u"removeItem"_s)->click();
-    QVERIFY(session().castle().findGroup(u"worker")->addresses.isEmpty());
-}
 
 void TestInspectorPanel::cleanup()
 {
