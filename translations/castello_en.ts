@@ -7497,10 +7497,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This bracket is never closed; its end is a “%1”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>This line is indented by a tab; YAML wants spaces</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7510,10 +7506,6 @@ After: %2</source>
     </message>
     <message>
         <source>The text is larger than 16 MiB; split it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The YAML cannot be read: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -15571,6 +15563,18 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>print each call to a server, and each wait, to standard error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello still reads this file, but other YAML tools refuse it. Correct the text before you edit the castle on the canvas or with “castello set”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other YAML tools refuse “%1”: line %2: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A comma or the closing “%1” of this bracket is missing before line %2, column %3</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

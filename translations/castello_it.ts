@@ -7504,10 +7504,6 @@ Dopo: %2</translation>
         <translation>Gli alias si espandono in troppi valori; scrivine meno</translation>
     </message>
     <message>
-        <source>This bracket is never closed; its end is a “%1”</source>
-        <translation>Questa parentesi non viene mai chiusa; la sua fine è “%1”</translation>
-    </message>
-    <message>
         <source>This line is indented by a tab; YAML wants spaces</source>
         <translation>Questa riga è rientrata con una tabulazione; YAML richiede spazi</translation>
     </message>
@@ -7518,10 +7514,6 @@ Dopo: %2</translation>
     <message>
         <source>The text is larger than 16 MiB; split it</source>
         <translation>Il testo supera 16 MiB; dividilo</translation>
-    </message>
-    <message>
-        <source>The YAML cannot be read: %1</source>
-        <translation>Lo YAML non si può leggere: %1</translation>
     </message>
     <message>
         <source>There is nothing in the text</source>
@@ -15589,6 +15581,18 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>print each call to a server, and each wait, to standard error</source>
         <translation>stampa su standard error ogni chiamata a un server e ogni attesa</translation>
+    </message>
+    <message>
+        <source>Castello still reads this file, but other YAML tools refuse it. Correct the text before you edit the castle on the canvas or with “castello set”.</source>
+        <translation>Castello legge ancora questo file, ma altri strumenti YAML lo rifiutano. Correggi il testo prima di modificare il castello nel diagramma o con “castello set”.</translation>
+    </message>
+    <message>
+        <source>Other YAML tools refuse “%1”: line %2: %3</source>
+        <translation>Altri strumenti YAML rifiutano “%1”: riga %2: %3</translation>
+    </message>
+    <message>
+        <source>A comma or the closing “%1” of this bracket is missing before line %2, column %3</source>
+        <translation>Manca una virgola o la chiusura “%1” di questa parentesi prima della riga %2, colonna %3</translation>
     </message>
 </context>
 <context>

@@ -66,7 +66,8 @@ bool read(const Cursor &cursor, TalosPatch &target)
         target.file = text->sliced(1);
         return true;
     }
-    const auto documents = readYamlDocuments(text->toUtf8());
+    std::optional<YamlError> tolerated; // Talos gets the values, never this text
+    const auto documents = readYamlDocuments(text->toUtf8(), YamlDialect::Strict, &tolerated);
     if (!documents) {
         cursor.report(QStringLiteral("bad-value"),
             Text::tr("This patch is no YAML: line %1: %2")

@@ -133,10 +133,21 @@ void CastleDocument::parse()
     m_value.reset();
     m_castle.reset();
     m_diagnostics = findClearSecrets(m_text);
-    const auto value = readYaml(m_text);
+    std::optional<YamlError> tolerated;
+    const auto value = readYaml(m_text, &tolerated);
     if (!value) {
         m_diagnostics.append(syntaxFinding(value.error()));
         return;
+    }
+    if (tolerated) {
+        m_diagnostics.append({Severity::Warning,
+            QStringLiteral("yaml-syntax"),
+            {},
+            tolerated->position,
+            tolerated->message,
+            Text::tr("Castello still reads this file, but other YAML tools refuse it. Correct the "
+                     "text before you edit the castle on the canvas or with “castello set”."),
+            {}});
     }
     m_value = *value;
     CastleReading reading = readCastle(*value);

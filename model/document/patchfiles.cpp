@@ -49,7 +49,7 @@ QString boundaryOf(const QString &fileName)
 }
 
 /// The finding's text; empty when the patch was read.
-QString read(TalosPatch &patch, const QString &path, QList<Diagnostic> &secrets)
+QString read(TalosPatch &patch, const QString &path, QList<Diagnostic> &secrets, std::optional<YamlError> *tolerated)
 {
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) {
@@ -61,7 +61,7 @@ QString read(TalosPatch &patch, const QString &path, QList<Diagnostic> &secrets)
         return Text::tr("“%1” is larger than 1 MiB; that is no patch").arg(patch.file);
     }
     secrets = findClearSecrets(text);
-    const auto documents = readYamlDocuments(text);
+    const auto documents = readYamlDocuments(text, YamlDialect::Strict, tolerated);
     if (!documents) {
         return Text::tr("“%1” is no YAML: line %2: %3")
             .arg(patch.file)
@@ -108,8 +108,14 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
                 report("patch-file", inside.error().message);
                 continue;
             }
-            if (const QString problem = read(patch, path, secrets); !problem.isEmpty()) {
+            std::optional<YamlError> tolerated;
+            if (const QString problem = read(patch, path, secrets, &tolerated); !problem.isEmpty()) {
                 report("patch-file", problem);
+            } else if (tolerated) {
+                report("yaml-syntax",
+                    Text::tr("Other YAML tools refuse “%1”: line %2: %3")
+                        .arg(patch.file, QString::number(tolerated->position.line), tolerated->message));
+                findings.last().severity = Severity::Warning;
             }
             if (!secrets.isEmpty()) {
                 report("secret-in-clear",

@@ -45,7 +45,7 @@ public:
 
 private:
     bool next(LibyamlEvent &event) { return m_parser.next(event); }
-    [[nodiscard]] QString problem() const { return m_parser.problem(); }
+    [[nodiscard]] QString problem() const { return QString::fromUtf8(m_parser->problem); }
     [[nodiscard]] TextRange rangeOf(const LibyamlEvent &event) const
     {
         return {m_offsets.byteOf(event->start_mark), m_offsets.byteOf(event->end_mark)};

@@ -78,7 +78,7 @@ public:
     {
         return yaml_parser_parse(&m_parser, event.get()) == 1;
     }
-    [[nodiscard]] QString problem() const { return QString::fromUtf8(m_parser.problem); }
+    const yaml_parser_t *operator->() const { return &m_parser; }
 
 private:
     yaml_parser_t m_parser {};

@@ -95,7 +95,7 @@ private:
 
 } // namespace
 
-bool tellLibyamlEvents(QByteArrayView text, YAML::EventHandler &handler)
+std::optional<LibyamlProblem> tellLibyamlEvents(QByteArrayView text, YAML::EventHandler &handler)
 {
     LibyamlParser parser(text);
     const CharacterOffsets offsets(text, 0);
@@ -103,15 +103,18 @@ bool tellLibyamlEvents(QByteArrayView text, YAML::EventHandler &handler)
     while (true) {
         LibyamlEvent event;
         if (!parser.next(event)) {
-            return false;
+            return LibyamlProblem {QString::fromUtf8(parser->problem),
+                offsets.byteOf(parser->problem_mark),
+                QString::fromUtf8(parser->context),
+                offsets.byteOf(parser->context_mark)};
         }
         if (event->type == YAML_STREAM_END_EVENT) {
-            return true;
+            return std::nullopt;
         }
         YAML::Mark mark;
         mark.pos = int(offsets.byteOf(event->start_mark));
         if (!teller.tell(event, mark)) {
-            return false;
+            return LibyamlProblem {QStringLiteral("found undefined alias"), mark.pos};
         }
     }
 }

@@ -5,11 +5,23 @@
 #include <QByteArrayView>
 
 #include <yaml-cpp/eventhandler.h>
+#include <QString>
+#include <optional>
 
 namespace castello {
 
-/// Tells what libyaml reads in the words of yaml-cpp, which refuses some valid YAML: an anchor or a
-/// tag before a block text in a list, for one. False when libyaml refuses the text too.
-[[nodiscard]] bool tellLibyamlEvents(QByteArrayView text, YAML::EventHandler &handler);
+/// Why libyaml refuses a text, in its own words. Offsets count bytes.
+struct LibyamlProblem
+{
+    QString text;
+    qsizetype offset = 0;
+    QString context {}; ///< such as “while parsing a flow sequence”
+    qsizetype contextOffset = 0;
+};
+
+/// Parses with libyaml and passes its events to a handler of yaml-cpp's. Returns nothing if the text
+/// is valid.
+[[nodiscard]] std::optional<LibyamlProblem> tellLibyamlEvents(
+    QByteArrayView text, YAML::EventHandler &handler);
 
 } // namespace castello

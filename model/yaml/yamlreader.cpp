@@ -8,7 +8,6 @@
 #include "model/yaml/yamlschema.h"
 
 #include <QHash>
-#include <QRegularExpression>
 #include <QSet>
 
 #include <yaml-cpp/eventhandler.h>
@@ -41,14 +40,13 @@ struct Frame
 {
     Weighed result;
     YAML::anchor_t anchor = 0;
-    std::optional<qsizetype> bracket; ///< where it begins, when it is written in brackets
     bool hasKey = false; ///< of a mapping: a key was read, its value comes next
     QString key;
     TextPosition keyPosition;
     QSet<QString> keys;
 };
 
-/// Builds plain values from yaml-cpp's events. Throws YamlError at what is not strict; the caller
+/// Builds plain values from a parser's events. Throws YamlError at what is not strict; the caller
 /// below catches it.
 class Builder final : public YAML::EventHandler
 {
@@ -59,13 +57,6 @@ public:
     { }
 
     [[nodiscard]] QList<YamlValue> takeDocuments() { return std::move(m_documents); }
-    /// Where the outermost value in brackets begins that was not read to its end.
-    [[nodiscard]] std::optional<qsizetype> openBracket() const
-    {
-        const auto it = std::ranges::find_if(
-            m_frames, [](const Frame &frame) { return frame.bracket.has_value(); });
-        return it == m_frames.cend() ? std::nullopt : it->bracket;
-    }
 
     void OnDocumentStart(const YAML::Mark &mark) override;
     void OnDocumentEnd() override { }
@@ -96,10 +87,7 @@ private:
         return !m_frames.empty() && m_frames.back().result.value.isMapping()
             && !m_frames.back().hasKey;
     }
-    void openFrame(YamlValue empty,
-        const YAML::Mark &mark,
-        YAML::anchor_t anchor,
-        YAML::EmitterStyle::value style);
+    void openFrame(YamlValue empty, const YAML::Mark &mark, YAML::anchor_t anchor);
     void closeFrame();
     void takeKey(const QString &key, TextPosition position);
     /// Puts a finished value where it belongs.
@@ -134,7 +122,7 @@ void Builder::OnNull(const YAML::Mark &mark, YAML::anchor_t anchor)
     if (expectsKey()) {
         refuse(position, Text::tr("A key is missing here; write one before the colon"));
     }
-    // yaml-cpp marks a value that was left out at the token after it, which stands further down.
+    // The mark of an omitted value is after its key, with yaml-cpp even on a later line.
     if (!m_frames.empty() && m_frames.back().hasKey && !startsWithNull(m_source.from(mark.pos))) {
         position = m_frames.back().keyPosition;
     }
@@ -163,31 +151,10 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
     place(std::move(item), 0);
 }
 
-/// Whether the text begins with a quote that nothing closes, which yaml-cpp lets pass at the end of
-/// a file.
-bool opensQuoteForEver(QByteArrayView text)
-{
-    if (!text.startsWith('"') && !text.startsWith('\'')) {
-        return false;
-    }
-    const char quote = text.front();
-    for (qsizetype i = 1; i < text.size(); ++i) {
-        if (quote == '"' ? text[i] == '\\' : text.sliced(i).startsWith("''")) {
-            ++i;
-        } else if (text[i] == quote) {
-            return false;
-        }
-    }
-    return true;
-}
-
 void Builder::OnScalar(
     const YAML::Mark &mark, const std::string &tag, YAML::anchor_t anchor, const std::string &text)
 {
     const TextPosition position = positionOf(mark);
-    if (opensQuoteForEver(m_source.from(mark.pos))) {
-        refuse(position, Text::tr("This quote is never closed; end the text with another"));
-    }
     const QString content = QString::fromStdString(text);
     auto value = resolveScalar(QString::fromStdString(tag), content);
     if (!value) {
@@ -214,27 +181,27 @@ void Builder::OnScalar(
 void Builder::OnSequenceStart(const YAML::Mark &mark,
     const std::string &tag,
     YAML::anchor_t anchor,
-    YAML::EmitterStyle::value style)
+    YAML::EmitterStyle::value)
 {
     if (!isSequenceTag(QString::fromStdString(tag))) {
         refuse(positionOf(mark), unknownTagMessage(QString::fromStdString(tag)));
     }
-    openFrame(YamlValue::sequence(), mark, anchor, style);
+    openFrame(YamlValue::sequence(), mark, anchor);
 }
 
 void Builder::OnMapStart(const YAML::Mark &mark,
     const std::string &tag,
     YAML::anchor_t anchor,
-    YAML::EmitterStyle::value style)
+    YAML::EmitterStyle::value)
 {
     if (!isMappingTag(QString::fromStdString(tag))) {
         refuse(positionOf(mark), unknownTagMessage(QString::fromStdString(tag)));
     }
-    openFrame(YamlValue::mapping(), mark, anchor, style);
+    openFrame(YamlValue::mapping(), mark, anchor);
 }
 
 void Builder::openFrame(
-    YamlValue empty, const YAML::Mark &mark, YAML::anchor_t anchor, YAML::EmitterStyle::value style)
+    YamlValue empty, const YAML::Mark &mark, YAML::anchor_t anchor)
 {
     const TextPosition position = positionOf(mark);
     if (expectsKey()) {
@@ -248,9 +215,6 @@ void Builder::openFrame(
     frame.result.value = std::move(empty);
     frame.result.value.setPosition(position);
     frame.anchor = anchor;
-    if (style == YAML::EmitterStyle::Flow) {
-        frame.bracket = mark.pos;
-    }
     m_frames.push_back(std::move(frame));
 }
 
@@ -326,7 +290,7 @@ void Builder::place(Weighed item, YAML::anchor_t anchor)
     }
 }
 
-/// Tabs as indentation are the commonest mistake, and yaml-cpp's words do not name it.
+/// Tabs as indentation are the commonest mistake, and libyaml's message does not always name it.
 bool isIndentedByTab(const SourceText &source, qsizetype offset)
 {
     const QByteArrayView before
@@ -336,43 +300,28 @@ bool isIndentedByTab(const SourceText &source, qsizetype offset)
     return std::find(line.begin(), end, '\t') != end;
 }
 
-/// The bracket at or after `start` that nothing closes; nothing when all are closed. yaml-cpp
-/// complains of it where it gives up, which may be the end of the text.
-std::optional<qsizetype> unclosedBracket(const SourceText &source, qsizetype start)
+bool isUnclosedQuote(const LibyamlProblem &problem)
 {
-    static const QRegularExpression pattern(QStringLiteral(
-        R"re((?<=[\s\[{,:])(?:"(?:\\.|[^"\\])*+"|'(?:''|[^'])*+'|#[^\n]*+)|[][{}])re"));
-    const QString text = QString::fromLatin1(source.from(start)); // a character for each byte
-    std::vector<qsizetype> open;
-    for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {
-        const QChar sign = text.at(match.capturedStart());
-        if (sign == u'[' || sign == u'{') {
-            open.push_back(match.capturedStart());
-        } else if (sign == u']' || sign == u'}') {
-            if (open.empty() || text.at(open.back()) != (sign == u']' ? u'[' : u'{')) {
-                break;
-            }
-            open.pop_back();
-            if (open.empty()) {
-                return {};
-            }
-        }
-    }
-    return open.empty() ? std::nullopt : std::optional(start + open.back());
+    return problem.context.endsWith(u"quoted scalar")
+        && problem.text.startsWith(u"found unexpected");
 }
 
-YamlError explain(const SourceText &source,
-    const YAML::Exception &exception,
-    std::optional<qsizetype> openBracket)
+YamlError explain(const SourceText &source, const LibyamlProblem &problem)
 {
-    const auto unclosed = openBracket ? unclosedBracket(source, *openBracket) : std::nullopt;
-    if (unclosed) {
-        const bool isList = source.from(*unclosed).startsWith('[');
-        return {source.positionAt(*unclosed),
-            Text::tr("This bracket is never closed; its end is a “%1”")
-                .arg(QChar(isList ? u']' : u'}'))};
+    const qsizetype offset = problem.offset;
+    if (isUnclosedQuote(problem)) {
+        return {source.positionAt(problem.contextOffset),
+            Text::tr("This quote is never closed; end the text with another")};
     }
-    const qsizetype offset = exception.mark.pos;
+    if (problem.text.startsWith(u"did not find expected ',' or")) {
+        const TextPosition end = source.positionAt(offset);
+        return {source.positionAt(problem.contextOffset),
+            Text::tr("A comma or the closing “%1” of this bracket is missing before line %2, "
+                     "column %3")
+                .arg(problem.text.chopped(1).back())
+                .arg(end.line)
+                .arg(end.column)};
+    }
     if (source.from(offset).startsWith("```")) {
         return {source.positionAt(offset),
             Text::tr(
@@ -385,28 +334,29 @@ YamlError explain(const SourceText &source,
     return {source.positionAt(offset),
         isIndentedByTab(source, offset)
             ? Text::tr("This line is indented by a tab; YAML wants spaces")
-            : Text::tr("This is not valid YAML: %1").arg(QString::fromStdString(exception.msg))};
+            : Text::tr("This is not valid YAML: %1").arg(problem.text)};
 }
 
-/// Nothing when libyaml finds the text no YAML either.
-std::optional<std::expected<QList<YamlValue>, YamlError>> readWithLibyaml(
-    const SourceText &source, YamlDialect dialect)
+/// Reads as earlier releases did. Returns nothing if yaml-cpp refuses the text, too.
+std::optional<QList<YamlValue>> readWithYamlCpp(const SourceText &source, YamlDialect dialect)
 {
     Builder builder(source, dialect);
     try {
-        if (tellLibyamlEvents(source.bytes(), builder)) {
-            return builder.takeDocuments();
-        }
-    } catch (const YamlError &error) {
-        return std::unexpected(error);
+        std::istringstream stream(source.bytes().toByteArray().toStdString());
+        YAML::Parser parser(stream);
+        while (parser.HandleNextDocument(builder)) { }
+        return builder.takeDocuments();
+    } catch (const YamlError &) {
+        return std::nullopt;
+    } catch (const std::exception &) {
+        return std::nullopt;
     }
-    return std::nullopt;
 }
 
 } // namespace
 
 std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
-    QByteArrayView text, YamlDialect dialect)
+    QByteArrayView text, YamlDialect dialect, std::optional<YamlError> *tolerated)
 {
     if (text.size() > kMaximumBytes) {
         return std::unexpected(
@@ -416,31 +366,30 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
     if (const auto flaw = source.findFlaw()) {
         return std::unexpected(YamlError {source.positionAt(flaw->offset), flaw->message});
     }
-    // The Go programs that such files are written for read with a port of libyaml.
-    if (auto read
-        = dialect != YamlDialect::Strict ? readWithLibyaml(source, dialect) : std::nullopt) {
-        return *std::move(read);
-    }
     Builder builder(source, dialect);
+    std::optional<LibyamlProblem> problem;
     try {
-        std::istringstream stream(source.bytes().toByteArray().toStdString());
-        YAML::Parser parser(stream);
-        while (parser.HandleNextDocument(builder)) { }
-        return builder.takeDocuments();
+        problem = tellLibyamlEvents(source.bytes(), builder);
     } catch (const YamlError &error) {
         return std::unexpected(error);
-    } catch (const YAML::Exception &exception) {
-        return readWithLibyaml(source, dialect)
-            .value_or(std::unexpected(explain(source, exception, builder.openBracket())));
-    } catch (const std::exception &exception) {
-        return std::unexpected(YamlError {
-            {}, Text::tr("The YAML cannot be read: %1").arg(QString::fromUtf8(exception.what()))});
     }
+    if (!problem) {
+        return builder.takeDocuments();
+    }
+    // yaml-cpp would take the rest of the file for the text of an unclosed quote.
+    if (tolerated != nullptr && !isUnclosedQuote(*problem)) {
+        if (auto documents = readWithYamlCpp(source, dialect)) {
+            *tolerated = explain(source, *problem);
+            return *std::move(documents);
+        }
+    }
+    return std::unexpected(explain(source, *problem));
 }
 
-std::expected<YamlValue, YamlError> readYaml(QByteArrayView text)
+std::expected<YamlValue, YamlError> readYaml(
+    QByteArrayView text, std::optional<YamlError> *tolerated)
 {
-    auto documents = readYamlDocuments(text);
+    auto documents = readYamlDocuments(text, YamlDialect::Strict, tolerated);
     if (!documents) {
         return std::unexpected(std::move(documents).error());
     }

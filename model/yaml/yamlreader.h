@@ -6,6 +6,7 @@
 #include "model/yaml/yamlvalue.h"
 
 #include <QByteArrayView>
+#include <optional>
 
 namespace castello {
 
@@ -19,8 +20,6 @@ struct YamlError
 
 enum class YamlDialect {
     Strict,
-    /// The same rules, for text that a program wrote. libyaml reads it, which is much faster.
-    Generated,
     /// Other tools' files may merge with `<<: *defaults`, which YAML 1.2 no longer has, and have
     /// numbers, booleans and aliases as keys, which become text.
     OfOthers,
@@ -31,10 +30,14 @@ enum class YamlDialect {
 /// are typed by YAML 1.2's core schema (so `yes` is a string). Texts over 16 MiB, nesting over 100
 /// levels and aliases that unfold to over a million values are refused. Never throws.
 /// Source of the types: YAML 1.2.2, section 10.3.2.
+///
+/// libyaml decides what is valid, because Talos, Kubernetes and Flux read with a port of it.
+/// Earlier releases also read what only yaml-cpp accepts. With `tolerated`, such a text is still
+/// read, and libyaml's objection is stored there.
 [[nodiscard]] std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
-    QByteArrayView text, YamlDialect dialect = YamlDialect::Strict);
+    QByteArrayView text, YamlDialect dialect = YamlDialect::Strict, std::optional<YamlError> *tolerated = nullptr);
 
 /// As above for a text that must hold exactly one document.
-[[nodiscard]] std::expected<YamlValue, YamlError> readYaml(QByteArrayView text);
+[[nodiscard]] std::expected<YamlValue, YamlError> readYaml(QByteArrayView text, std::optional<YamlError> *tolerated = nullptr);
 
 } // namespace castello

@@ -84,7 +84,7 @@ QString difference(QByteArrayView before, QByteArrayView after)
 {
     const auto anew = [](QByteArrayView text) {
         QList<YamlValue> documents
-            = readYamlDocuments(text, YamlDialect::Generated).value_or(QList<YamlValue>());
+            = readYamlDocuments(text).value_or(QList<YamlValue>());
         std::ranges::transform(documents, documents.begin(), withSortedKeys);
         return emitYamlDocuments(documents, {.indent = 4});
     };

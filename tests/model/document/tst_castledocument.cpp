@@ -27,6 +27,7 @@ private Q_SLOTS:
     void refusesToOpen_data();
     void refusesToOpen();
     void saysWhatIsWrongAndWhere();
+    void opensWhatOnlyEarlierReleasesAccepted();
     void setsAndTakesBack();
     void changesNothingWhenRefused();
     void savesWithoutLoss();
@@ -74,6 +75,32 @@ void TestCastleDocument::refusesToOpen()
     QTEST(document.error().code, "code");
     QVERIFY(document.error().message.contains(path));
     QCOMPARE(CastleDocument::open(folder.path()).error().code, ErrorCode::InvalidInput);
+}
+
+void TestCastleDocument::opensWhatOnlyEarlierReleasesAccepted()
+{
+    // yaml-cpp takes \' for an apostrophe. YAML has no such escape.
+    const auto withLabel = [](const QByteArray &label) {
+        return CastleDocument::fromText(test::sampleCastleText()
+            + "apps:\n  web: {image: \"nginx:1.27\", env: {GREETING: \"" + label + "\"}}\n");
+    };
+    const auto syntaxFindings = [](const CastleDocument &document) {
+        QList<Diagnostic> findings = document.diagnostics();
+        findings.removeIf([](const Diagnostic &it) { return it.rule != u"yaml-syntax"; });
+        return findings;
+    };
+    const CastleDocument valid = withLabel("it's");
+    const CastleDocument tolerated = withLabel("it\\'s");
+    QVERIFY(valid.castle());
+    QVERIFY(tolerated.castle() == valid.castle());
+    QVERIFY(syntaxFindings(valid).isEmpty());
+    QCOMPARE(syntaxFindings(tolerated).size(), 1);
+    QCOMPARE(syntaxFindings(tolerated).first().severity, Severity::Warning);
+    QCOMPARE(syntaxFindings(tolerated).first().position.line, tolerated.text().count('\n'));
+
+    const CastleDocument unclosed = CastleDocument::fromText(test::sampleCastleText() + "x: 'y\n");
+    QVERIFY(!unclosed.castle());
+    QCOMPARE(syntaxFindings(unclosed).first().severity, Severity::Error);
 }
 
 void TestCastleDocument::saysWhatIsWrongAndWhere()

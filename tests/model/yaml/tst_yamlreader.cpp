@@ -128,11 +128,11 @@ void TestYamlReader::reads()
 void TestYamlReader::isStrictWithGeneratedText()
 {
     const QByteArray valid = "a: [1, yes, '2']\nb: |\n  text\n---\nc: ~\n";
-    QVERIFY(readYamlDocuments(valid, YamlDialect::Generated).value()
+    QVERIFY(readYamlDocuments(valid).value()
         == readYamlDocuments(valid).value());
     for (const char *invalid :
         {"a: 1\na: 2\n", "1: a\n", "a: &x {b: 1}\nc: {<<: *x}\n", "a: [\n"}) {
-        QVERIFY2(!readYamlDocuments(invalid, YamlDialect::Generated), invalid);
+        QVERIFY2(!readYamlDocuments(invalid), invalid);
     }
 }
 
@@ -167,15 +167,16 @@ void TestYamlReader::refuses_data()
     row("a tag that lies", "a: !!int x", 1, 4, u"!!int"_s);
     row("an unknown alias", "a: *x", 1, 4, u"not valid YAML"_s);
     row("an alias inside its own value", "a: &x [*x]", 1, 8, u"inside the value"_s);
-    row("an open bracket", "a: [1, 2\nb: 3\n", 1, 4, u"never closed"_s);
+    row("an open bracket", "a: [1, 2\nb: 3\n", 1, 4, u"closing “]”"_s);
     row("an open bracket at the end", "a: 1\nb: {c: [2], d: 3", 2, 4, u"“}”"_s);
     row("an open bracket in a closed one", "a: {b: [1, 2}\nc: 3\n", 1, 8, u"“]”"_s);
     row("an open bracket, and closed ones that are none",
         "a: [1, 'it''s ]', \"\\\"]\", # ]\n  2\nb: 3\n",
         1,
         4,
-        u"never closed"_s);
-    row("a mistake in closed brackets", "a: [1,\n  'b' c]\n", 2, 7, u"not valid YAML"_s);
+        u"closing “]”"_s);
+    row("a mistake in closed brackets", "a: [1,\n  'b' c]\n", 1, 4, u"before line 2, column 7"_s);
+    row("an escape that only yaml-cpp knows", "a: \"it\\'s\"\n", 1, 7, u"unknown escape"_s);
     row("a NUL", QByteArray("a: \0b", 5), 1, 4, u"control character"_s);
     row("an end-of-transmission, where yaml-cpp would stop",
         "a: 1\n\x04"
@@ -198,7 +199,7 @@ void TestYamlReader::refuses_data()
     row("a lone carriage return", "a: 1\rb: 2", 1, 5, u"carriage return"_s);
     row("a code fence", "```yaml\na: 1\n```\n", 1, 1, u"Markdown"_s);
     row("a no-break space", "a:\u00A0b\nc: d\n", 1, 3, u"no-break"_s);
-    row("a tab for indentation", "a:\n\tb: 1\n", 2, 3, u"tab"_s);
+    row("a tab for indentation", "a:\n\tb: 1\n", 2, 1, u"tab"_s);
 }
 
 void TestYamlReader::refuses()

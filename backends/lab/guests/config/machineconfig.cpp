@@ -376,7 +376,7 @@ std::optional<IpAddress> MachineConfig::address(const GuestHardware &hardware) c
 
 CallResult<MachineConfig> parseMachineConfig(const QByteArray &text, const QString &talosVersion)
 {
-    const auto documents = readYamlDocuments(text, YamlDialect::Generated);
+    const auto documents = readYamlDocuments(text);
     if (!documents) {
         return std::unexpected(CallError {CallCode::InvalidArgument,
             u"failed to parse config: yaml: line %1: %2"_s.arg(documents.error().position.line)
