@@ -5,7 +5,6 @@
 #include <QCoreApplication>
 #include <QLibraryInfo>
 #include <QLocale>
-#include <QLoggingCategory>
 #include <QTranslator>
 
 #ifdef Q_OS_LINUX
@@ -34,8 +33,6 @@ void prepareApplication(QCoreApplication &application, const QString &language)
 {
     QCoreApplication::setApplicationName(u"castello"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(CASTELLO_VERSION));
-    // QtGrpc tells every refused connection there, and a machine that boots refuses many.
-    QLoggingCategory::setFilterRules(u"default.debug=false\nqt.grpc*=false"_s);
     const QLocale locale = language.isEmpty() ? QLocale() : QLocale(language);
     QLocale::setDefault(locale);
     auto *ofQt = new QTranslator(&application); // its file dialog; the rest is in qttexts.cpp too

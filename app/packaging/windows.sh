@@ -11,7 +11,7 @@ case ${1:-} in
 test)
     pacman -S --needed --noconfirm git zip \
         mingw-w64-ucrt-x86_64-{ccache,cmake,gcc,grpc,libgit2,libyaml,ninja,openssl,pkgconf,protobuf,python-yaml,yaml-cpp} \
-        mingw-w64-ucrt-x86_64-{qt6-{base,declarative,grpc,svg,tools},qtkeychain-qt6,syntax-highlighting}
+        mingw-w64-ucrt-x86_64-{qt6-{base,declarative,svg,tools},qtkeychain-qt6,syntax-highlighting}
     export CXXFLAGS=-Wa,-mbig-obj # a folder's unit has more sections than a plain object file takes
     build_and_test
     ;;

@@ -20,7 +20,7 @@ struct TlsFinding
 };
 
 /// Opens TLS to an address that is already mapped, sends nothing, and says in words what is wrong:
-/// for callers whose own library gives a number only (QtGrpc's status 14). A refusal of our client
+/// for callers whose own library gives no reason (gRPC's status 14). A refusal of our client
 /// certificate comes after the handshake in TLS 1.3, so the probe waits for the server's first
 /// bytes, for its alert, or for `patience`, whichever is first. `server` is how the endpoint is
 /// called in messages. Errors: InvalidInput (unreadable trust), Cancelled.

@@ -53,7 +53,7 @@ struct TlsTrust
 /// SHA-256 of a certificate in upper-case hex with colons.
 [[nodiscard]] QString fingerprintOf(const QSslCertificate &certificate);
 
-/// What QSslSocket and QtGrpc need to know: authorities, client certificate, TLS 1.2 or later. With
+/// What QSslSocket needs to know: authorities, client certificate, TLS 1.2 or later. With
 /// a pin nothing is verified by Qt: the caller judges with explainDistrust() before it sends
 /// anything. Errors: InvalidInput when a fingerprint, certificate or key cannot be read.
 [[nodiscard]] Result<QSslConfiguration> tlsConfiguration(const TlsTrust &trust);

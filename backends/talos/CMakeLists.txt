@@ -13,6 +13,7 @@ target_sources(castello_talos PRIVATE
     etcddata.cpp
     grpccall.cpp
     grpcstatus.cpp
+    grpcstream.cpp
     kubeconfigarchive.cpp
     talosclient.cpp
     talosprobe.cpp

@@ -5,8 +5,7 @@
 #include "backends/talos/archivedfile.h"
 #include "backends/talos/etcdsnapshot.h"
 #include "backends/talos/grpccall.h"
-#include "machine.qpb.h"
-#include "machine_client.grpc.qpb.h"
+#include "machine.pb.h"
 #include "model/base/text.h"
 
 namespace castello {
@@ -15,9 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-namespace machine = talosapi::machine;
-using talosapi::common::Data;
-using Machine = machine::MachineService::Client;
+using common::Data;
 
 /// Source: Talos v1.9 to v1.14 pkg/machinery/constants, EtcdDataPath; etcd server/storage/datadir.
 constexpr QLatin1StringView kDatabase("/var/lib/etcd/member/snap/db");
@@ -32,8 +29,11 @@ Async<void> fetchEtcdSnapshot(
         check.add(piece.bytes());
         return take(piece.bytes());
     };
-    CASTELLO_CO_CHECK(callLongStream<Data>(
-        connection, &Machine::EtcdSnapshot, machine::EtcdSnapshotRequest(), pass, stop));
+    CASTELLO_CO_CHECK(callLongStream<Data>(connection,
+        "/machine.MachineService/EtcdSnapshot",
+        machine::EtcdSnapshotRequest(),
+        pass,
+        stop));
     if (!check.isWhole()) {
         co_return failure(ErrorCode::Unexpected,
             Text::tr("%1 sent an etcd snapshot that is not whole; try again.")
@@ -49,9 +49,9 @@ Async<void> fetchEtcdDatabase(
     ArchivedFile file("db", std::move(take));
     const auto unpack = [&file](const Data &piece) { return file.add(piece.bytes()); };
     machine::CopyRequest request;
-    request.setRootPath(kDatabase);
-    const auto sent
-        = co_await callLongStream<Data>(connection, &Machine::Copy, request, unpack, stop);
+    request.set_root_path(kDatabase.data());
+    const auto sent = co_await callLongStream<Data>(
+        connection, "/machine.MachineService/Copy", request, unpack, stop);
     if (!sent && sent.error().error.detail.contains("no such file"_L1)) { // a status without a code
         co_return failure(ErrorCode::NotFound,
             Text::tr("%1 has no etcd data.").arg(connection->endpoint.host),
@@ -66,18 +66,17 @@ Async<void> fetchEtcdDatabase(
 Async<void> sendEtcdSnapshot(
     TalosConnectionPointer connection, GivePiece give, std::stop_token stop)
 {
-    const auto next = [&give]() -> Result<std::optional<Data>> {
-        return give().transform([](const Secret &piece) -> std::optional<Data> {
-            if (piece.isEmpty()) {
-                return std::nullopt;
-            }
+    const auto next = [&give] {
+        return give().transform([](const Secret &piece) {
             Data data;
-            data.setBytes(piece.reveal().toByteArray());
-            return data;
+            data.set_bytes(piece.reveal().data(), std::size_t(piece.reveal().size()));
+            return piece.isEmpty() ? std::nullopt : std::optional(data.SerializeAsString());
         });
     };
-    CASTELLO_CO_TRY(reply,
-        callUpload<machine::EtcdRecoverResponse>(connection, &Machine::EtcdRecover, next, stop));
+    const auto ignore = [](const std::string &) { return Result<void>(); };
+    const GrpcCall call {
+        "/machine.MachineService/EtcdRecover", Effect::Changes, next, ignore, true};
+    CASTELLO_CO_CHECK(runGrpcCall(connection, call, stop));
     co_return {};
 }
 

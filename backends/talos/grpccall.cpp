@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/talos/grpccall.h"
 
+#include "backends/async/deadline.h"
+#include "backends/async/pool.h"
+#include "backends/http/tlskeys.h"
 #include "backends/log/calllog.h"
+#include "backends/talos/grpcstream.h"
 #include "backends/talos/talosprobe.h"
 #include "model/base/text.h"
 
-#include <QCoroTimer>
+#include <QThreadPool>
 
 namespace castello {
 
@@ -18,144 +22,162 @@ CASTELLO_LOG_CATEGORY(logTalos, "talos")
 
 constexpr auto kProbePatience = 3s;
 
-// QtGrpc's own words for a socket error, which is all it says; a machine that answers Unavailable
-// itself says something else.
-bool isSocketTrouble(const QGrpcStatus &status)
+/// Runs a blocking function of the stream in another thread, and cancels the stream on `stop`.
+template <class Work>
+QCoro::Task<std::invoke_result_t<Work, GrpcStream &>> onStream(
+    std::shared_ptr<GrpcStream> stream, Work work, std::stop_token stop)
 {
-    return status.code() == QtGrpc::StatusCode::Unavailable
-        && status.message().startsWith(QLatin1StringView("Network error occurred"));
+    // A call holds a thread while it waits, so the pool has no limit. It is never destroyed,
+    // because that would wait for a log that is still followed.
+    static QThreadPool *const pool = [] {
+        auto *threads = new QThreadPool;
+        threads->moveToThread(nullptr);
+        threads->setMaxThreadCount(std::numeric_limits<int>::max());
+        return threads;
+    }();
+    const std::stop_callback cancel(stop, [&stream] { stream->cancel(); });
+    const auto future = QtConcurrent::run(pool, [stream, work] { return work(*stream); });
+    co_return co_await future;
 }
 
-// Of a number in QAbstractSocket::SocketError: refused, name not found, TLS failed. Anything else
-// may have come after the request.
-bool isBeforeRequest(const QGrpcStatus &status)
+/// grpc++ does not read Talos's label for an Ed25519 key.
+Result<TalosEntry> withStandardKey(TalosEntry entry)
 {
-    const int number = status.message().section(u' ', -1).toInt();
-    const bool hasNumber = status.message().back().isDigit();
-    return hasNumber
-        && (number == QAbstractSocket::ConnectionRefusedError
-            || number == QAbstractSocket::HostNotFoundError
-            || number == QAbstractSocket::SslHandshakeFailedError);
+    auto *access = std::get_if<TalosAccess>(&entry);
+    if (access == nullptr) {
+        return entry;
+    }
+    // Without CAs, grpc++ would trust those of the operating system.
+    return loadCertificates(access->ca)
+        .and_then([access](const auto &) { return loadPrivateKey(access->client.key); })
+        .transform([&](const QSslKey &) {
+            access->client.key = Secret(
+                access->client.key.reveal().toByteArray().replace("ED25519 PRIVATE", "PRIVATE"));
+            return entry;
+        });
 }
 
-GrpcFailure lostAnswer(const QString &server, Effect effect)
+/// The timeout of a call, which a long call renews whenever a message comes or goes.
+class CallDeadline
 {
-    return explainStatus(GrpcStatus::Cancelled, {}, server, effect);
+public:
+    CallDeadline(const TalosPatience &patience, const GrpcCall &call, std::stop_token caller)
+        : m_length(call.effect == Effect::Reads ? patience.read : patience.change)
+        , m_isRenewed(call.isLong)
+        , m_caller(std::move(caller))
+        , m_deadline(std::in_place, m_length, m_caller)
+    { }
+
+    void renew()
+    {
+        if (m_isRenewed && !m_deadline->hasExpired()) {
+            m_deadline.emplace(m_length, m_caller);
+        }
+    }
+
+    const Deadline *operator->() const { return &*m_deadline; }
+
+private:
+    std::chrono::milliseconds m_length;
+    bool m_isRenewed;
+    std::stop_token m_caller;
+    std::optional<Deadline> m_deadline;
+};
+
+/// Sends all requests, then takes all answers. Errors: only those of `give` and `take`.
+Async<void> exchangeMessages(
+    std::shared_ptr<GrpcStream> stream, GrpcCall call, CallDeadline *deadline)
+{
+    for (bool isOpen = true; isOpen; deadline->renew()) {
+        const auto request = call.give();
+        if (!request) {
+            co_return std::unexpected(request.error());
+        }
+        const auto send = [message = *request](GrpcStream &it) {
+            if (!message) {
+                it.endWriting();
+            }
+            return message && it.write(*message);
+        };
+        isOpen = co_await onStream(stream, send, (*deadline)->token());
+    }
+    for (;; deadline->renew()) {
+        const auto answers
+            = co_await onStream(stream, std::mem_fn(&GrpcStream::read), (*deadline)->token());
+        if (answers.empty()) {
+            co_return {};
+        }
+        for (const std::string &answer : answers) {
+            if (auto taken = call.take(answer); !taken) {
+                co_return taken;
+            }
+        }
+    }
 }
 
 } // namespace
 
-Result<std::shared_ptr<QAbstractGrpcChannel>> openGrpcChannel(
-    const TalosEntry &entry, const SocketAddress &dialled)
-{
-    QSslConfiguration configuration;
-    if (const auto *access = std::get_if<TalosAccess>(&entry)) {
-        auto trusted = tlsConfiguration(talosTrust(*access, dialled));
-        if (!trusted) {
-            return std::unexpected(std::move(trusted).error());
-        }
-        configuration = *trusted;
-    } else {
-        configuration.setProtocol(QSsl::TlsV1_2OrLater);
-        configuration.setPeerVerifyMode(QSslSocket::VerifyNone); // see TalosMaintenance
-    }
-    configuration.setAllowedNextProtocols({kHttp2});
-    QUrl url;
-    url.setScheme(QStringLiteral("https"));
-    url.setHost(dialled.host);
-    url.setPort(dialled.port);
-    return std::make_shared<QGrpcHttp2Channel>(
-        url, QGrpcChannelOptions().setSslConfiguration(configuration));
-}
-
-StreamDeadline::StreamDeadline(std::chrono::milliseconds pause, std::stop_token caller)
-    : m_caller(std::move(caller))
-{
-    m_pause.emplace(pause, m_caller);
-    m_link.emplace(m_pause->token(), RequestStop {&m_source});
-    m_renewed = std::chrono::steady_clock::now();
-}
-
-void StreamDeadline::renew(std::chrono::milliseconds pause)
-{
-    const auto now = std::chrono::steady_clock::now();
-    if (m_source.stop_requested() || now - m_renewed < pause / 10) {
-        return;
-    }
-    m_renewed = now;
-    m_link.reset();
-    m_pause.emplace(pause, m_caller);
-    m_link.emplace(m_pause->token(), RequestStop {&m_source});
-}
-
-QCoro::Task<std::optional<QGrpcStatus>> grpcEnd(
-    QString server, QGrpcOperation *operation, std::stop_token stop)
-{
-    const CallLog log(logTalos, operation->method(), server);
-    std::optional<QGrpcStatus> end;
-    if (!stop.stop_requested()) {
-        QTimer resume; // awaited instead of the signal: see the head of grpccall.h
-        resume.setSingleShot(true);
-        resume.start(24h); // the stop token comes with a deadline
-        QObject::connect(
-            operation, &QGrpcOperation::finished, &resume, [&](const QGrpcStatus &status) {
-                end = status;
-                resume.start(0);
-            });
-        const std::stop_callback wake(stop, [&resume] { resume.start(0); });
-        co_await resume;
-        operation->disconnect(&resume);
-    }
-    if (!end) {
-        operation->cancel();
-    }
-    log.finish(end ? QDebug::toString(end->code()).section(u':', -1) : QStringLiteral("stopped"));
-    co_return end;
-}
-
-QCoro::Task<GrpcFailure> explainGrpcEnd(std::shared_ptr<const TalosConnection> connection,
-    SocketAddress dialled,
-    std::optional<QGrpcStatus> status,
-    Effect effect,
-    const Deadline *deadline,
-    std::stop_token stop)
+GrpcTask<void> runGrpcCall(TalosConnectionPointer connection, GrpcCall call, std::stop_token stop)
 {
     const QString server = connection->endpoint.host;
-    if (!status) {
-        if (deadline->hasExpired() && effect == Effect::Changes) {
-            co_return lostAnswer(server, effect);
+    CallDeadline deadline(connection->patience, call, stop);
+    const auto dialled
+        = co_await connection->addresses->resolve(connection->endpoint, deadline->token());
+    const auto entry
+        = dialled.and_then([&](const auto &) { return withStandardKey(connection->entry); });
+    if (!entry) {
+        co_return std::unexpected(GrpcFailure {deadline->explain(entry.error())});
+    }
+    const CallLog log(logTalos, QString::fromStdString(call.method).section(u'/', -1), server);
+    const auto stream = std::make_shared<GrpcStream>();
+    const auto start = [entry = *entry, address = *dialled, method = call.method](
+                           GrpcStream &it) { return it.start(entry, address, method); };
+    if (stop.stop_requested()) {
+        stream->cancel();
+    }
+    const bool wasSent = co_await onStream(stream, start, deadline->token());
+    Result<void> exchanged;
+    if (wasSent) {
+        exchanged = co_await exchangeMessages(stream, call, &deadline);
+    }
+    if (!exchanged) {
+        stream->cancel();
+    }
+    const auto end = co_await onStream(stream, std::mem_fn(&GrpcStream::finish), deadline->token());
+    log.finish(end.status == GrpcStatus::Ok ? QStringLiteral("Ok")
+                                            : QStringLiteral("status %1").arg(int(end.status)));
+
+    if (!exchanged) {
+        co_return std::unexpected(GrpcFailure {exchanged.error()});
+    }
+    if (end.status == GrpcStatus::Ok) {
+        co_return {};
+    }
+    const Effect effect = wasSent ? call.effect : Effect::Reads;
+    GrpcFailure why = explainStatus(GrpcStatus::Cancelled, {}, server, effect); // a lost answer
+    if (end.status == GrpcStatus::Cancelled && deadline->token().stop_requested()) {
+        if (!deadline->hasExpired() || effect == Effect::Reads) {
+            why = {deadline->explain(
+                failure(ErrorCode::Cancelled, Text::tr("The call to %1 was cancelled.").arg(server))
+                    .error())};
         }
-        co_return GrpcFailure {deadline->explain(
-            {ErrorCode::Cancelled, Text::tr("The call to %1 was cancelled.").arg(server), {}, {}})};
+    } else if (!wasSent) { // grpc++ does not say why a handshake failed
+        const auto finding
+            = co_await probeTalosTls(connection->entry, *dialled, server, kProbePatience, stop);
+        why = {finding ? finding->trouble.value_or(why.error) : finding.error()};
+    } else if (!end.isConnectionLost) {
+        why = explainStatus(end.status, end.message, server, effect);
     }
-    if (!isSocketTrouble(*status)) {
-        co_return explainStatus(
-            GrpcStatus(int(status->code())), decodeGrpcMessage(status->message()), server, effect);
-    }
-    const auto finding
-        = co_await probeTalosTls(connection->entry, dialled, server, kProbePatience, stop);
-    if (!finding) {
-        co_return effect == Effect::Changes && !isBeforeRequest(*status)
-            ? lostAnswer(server, effect)
-            : GrpcFailure {finding.error()};
-    }
-    // Who is not let in now was not let in before; anything else may have happened after the
-    // request.
-    const bool isRefused = finding->trouble && finding->trouble->code != ErrorCode::Unreachable;
-    if (isRefused || (finding->trouble && (effect == Effect::Reads || isBeforeRequest(*status)))) {
-        co_return GrpcFailure {*finding->trouble};
-    }
-    co_return lostAnswer(server, isBeforeRequest(*status) ? Effect::Reads : effect);
+    co_return std::unexpected(std::move(why));
 }
 
-GrpcFailure garbledAnswer(const TalosConnection &connection, Effect effect)
+Error garbledAnswer(const TalosConnection &connection, Effect effect)
 {
-    const QString message
-        = Text::tr("%1 gave an answer that Castello cannot read; check that Talos runs there.");
-    return {{effect == Effect::Changes ? ErrorCode::UnknownOutcome : ErrorCode::Unexpected,
-        message.arg(connection.endpoint.host),
+    return {effect == Effect::Changes ? ErrorCode::UnknownOutcome : ErrorCode::Unexpected,
+        Text::tr("%1 gave an answer that Castello cannot read; check that Talos runs there.")
+            .arg(connection.endpoint.host),
         {},
-        {}}};
+        {}};
 }
 
 } // namespace castello

@@ -94,24 +94,6 @@ bool isEtcdNotReady(const QString &message)
 
 } // namespace
 
-QString decodeGrpcMessage(const QString &message)
-{
-    const QByteArray wire = message.toUtf8();
-    const auto isHex
-        = [&wire](qsizetype i) { return i < wire.size() && std::isxdigit(uchar(wire[i])); };
-    QByteArray plain;
-    for (qsizetype i = 0; i < wire.size(); ++i) {
-        // What is no encoding stays as it is, so that nothing is lost (Qt's own decoder drops it).
-        if (wire[i] == '%' && isHex(i + 1) && isHex(i + 2)) {
-            plain += QByteArray::fromHex(wire.mid(i + 1, 2));
-            i += 2;
-        } else {
-            plain += wire[i];
-        }
-    }
-    return QString::fromUtf8(plain);
-}
-
 GrpcFailure explainStatus(
     GrpcStatus status, const QString &message, const QString &server, Effect effect)
 {

@@ -43,11 +43,7 @@ struct GrpcFailure
     } ///< so that callers that do not ask for the status lose it
 };
 
-/// QtGrpc leaves the message as it was on the wire: UTF-8, percent-encoded.
-/// Source: the gRPC project's doc/PROTOCOL-HTTP2.md, Status-Message.
-[[nodiscard]] QString decodeGrpcMessage(const QString &message);
-
-/// What an answer of the machine `server` means for a caller; `message` is decoded.
+/// What an answer of the machine `server` means for a caller.
 [[nodiscard]] GrpcFailure explainStatus(
     GrpcStatus status, const QString &message, const QString &server, Effect effect);
 

@@ -48,4 +48,6 @@ struct TalosConnection
     TalosPatience patience;
 };
 
+using TalosConnectionPointer = std::shared_ptr<const TalosConnection>;
+
 } // namespace castello

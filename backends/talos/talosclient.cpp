@@ -10,8 +10,7 @@
 #include "backends/talos/kubeconfigarchive.h"
 #include "backends/talos/talosstate.h"
 #include "backends/talos/talostroubles.h"
-#include "machine.qpb.h"
-#include "machine_client.grpc.qpb.h"
+#include "machine.pb.h"
 #include "model/base/text.h"
 
 #include <algorithm>
@@ -22,27 +21,25 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-namespace machine = talosapi::machine;
-using talosapi::common::Data;
-using talosapi::common::Empty;
-using Machine = machine::MachineService::Client;
-using Connection = std::shared_ptr<const TalosConnection>;
+using common::Data;
+using common::Empty;
+using Connection = TalosConnectionPointer;
 
 // A direct call has exactly one item in its answer; Talos without one has gone astray.
 template <class Reply>
-auto onlyItem(const Reply &reply) -> Result<std::decay_t<decltype(reply.messages().first())>>
+auto onlyItem(const Reply &reply) -> Result<std::decay_t<decltype(reply.messages(0))>>
 {
-    if (reply.messages().isEmpty()) {
+    if (reply.messages().empty()) {
         return failure(ErrorCode::Unexpected, Text::tr("Talos gave an empty answer; try again."));
     }
-    return reply.messages().first();
+    return reply.messages(0);
 }
 
 // Free functions: they hold the connection, and need no client any more.
 template <class Reply, class Value, class Request>
 Async<Value> call(Connection connection,
     Effect effect,
-    UnaryMethod<Machine, Request> method,
+    std::string method,
     Request request,
     Result<Value> (*read)(const Reply &),
     std::stop_token stop)
@@ -60,7 +57,8 @@ Result<void> nothing(const Reply &)
 Result<TalosVersion> toVersion(const machine::VersionResponse &reply)
 {
     return onlyItem(reply).transform([](const machine::Version &item) {
-        return TalosVersion {item.version().tag(), item.platform().name()};
+        return TalosVersion {QString::fromStdString(item.version().tag()),
+            QString::fromStdString(item.platform().name())};
     });
 }
 
@@ -69,9 +67,13 @@ Result<AppliedConfig> toAppliedConfig(const machine::ApplyConfigurationResponse 
     return onlyItem(reply).transform([](const machine::ApplyConfiguration &item) {
         const int mode = int(item.mode());
         const bool isKnown = mode >= 0 && mode < int(AppliedConfig::Mode::Unknown);
-        const ConfigDifference difference = readConfigDifference(item.modeDetails());
+        const ConfigDifference difference
+            = readConfigDifference(QString::fromStdString(item.mode_details()));
+        QStringList warnings;
+        std::ranges::transform(
+            item.warnings(), std::back_inserter(warnings), QString::fromStdString);
         return AppliedConfig {isKnown ? AppliedConfig::Mode(mode) : AppliedConfig::Mode::Unknown,
-            item.warnings(),
+            warnings,
             difference.isNone,
             difference.keys};
     });
@@ -82,7 +84,8 @@ Result<QList<EtcdMember>> toMembers(const machine::EtcdMemberListResponse &reply
     return onlyItem(reply).transform([](const machine::EtcdMembers &item) {
         QList<EtcdMember> members;
         for (const machine::EtcdMember &member : item.members()) {
-            members.append({member.id_proto(), member.hostname(), member.isLearner()});
+            members.append(
+                {member.id(), QString::fromStdString(member.hostname()), member.is_learner()});
         }
         return members;
     });
@@ -92,7 +95,7 @@ Result<EtcdStatus> toEtcdStatus(const machine::EtcdStatusResponse &reply)
 {
     return onlyItem(reply).transform([](const machine::EtcdStatus &item) {
         return EtcdStatus {
-            item.memberStatus().raftAppliedIndex(), item.memberStatus().leader() != 0};
+            item.member_status().raft_applied_index(), item.member_status().leader() != 0};
     });
 }
 
@@ -101,7 +104,8 @@ Result<QList<TalosContainer>> toContainers(const machine::ContainersResponse &re
     return onlyItem(reply).transform([](const machine::Container &item) {
         QList<TalosContainer> containers;
         for (const machine::ContainerInfo &info : item.containers()) {
-            containers.append(toTalosContainer(info.id_proto(), info.status()));
+            containers.append(toTalosContainer(
+                QString::fromStdString(info.id()), QString::fromStdString(info.status())));
         }
         return containers;
     });
@@ -110,12 +114,12 @@ Result<QList<TalosContainer>> toContainers(const machine::ContainersResponse &re
 Async<QStringList> listFileNames(Connection connection, QString folder, std::stop_token stop)
 {
     machine::ListRequest request;
-    request.setRoot(folder);
-    CASTELLO_CO_TRY(
-        files, callStream<machine::FileInfo>(connection, &Machine::List, request, stop));
+    request.set_root(folder.toStdString());
+    CASTELLO_CO_TRY(files,
+        callStream<machine::FileInfo>(connection, "/machine.MachineService/List", request, stop));
     QStringList names;
     for (const machine::FileInfo &file : files) {
-        names.append(file.relativeName());
+        names.append(QString::fromStdString(file.relative_name()));
     }
     co_return names;
 }
@@ -124,7 +128,7 @@ Async<BootstrapOutcome> bootstrapOnce(
     Connection connection, machine::BootstrapRequest request, std::stop_token stop)
 {
     auto reply = co_await callUnary<machine::BootstrapResponse>(
-        connection, &Machine::Bootstrap, request, Effect::Changes, stop);
+        connection, "/machine.MachineService/Bootstrap", request, Effect::Changes, stop);
     if (reply) {
         co_return BootstrapOutcome::Started;
     }
@@ -137,21 +141,23 @@ Async<BootstrapOutcome> bootstrapOnce(
 Async<QString> readBootId(Connection connection, std::stop_token stop)
 {
     machine::ReadRequest request;
-    request.setPath(QStringLiteral("/proc/sys/kernel/random/boot_id"));
-    CASTELLO_CO_TRY(pieces, callStream<Data>(connection, &Machine::Read, request, stop));
+    request.set_path("/proc/sys/kernel/random/boot_id");
+    CASTELLO_CO_TRY(
+        pieces, callStream<Data>(connection, "/machine.MachineService/Read", request, stop));
     QByteArray id;
     for (const Data &piece : pieces) {
-        id += piece.bytes();
+        id += QByteArrayView(piece.bytes());
     }
     co_return QString::fromLatin1(id.trimmed());
 }
 
 Async<Secret> fetchKubeconfig(Connection connection, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(pieces, callStream<Data>(connection, &Machine::Kubeconfig, Empty(), stop));
+    CASTELLO_CO_TRY(
+        pieces, callStream<Data>(connection, "/machine.MachineService/Kubeconfig", Empty(), stop));
     QByteArray archive;
     for (const Data &piece : pieces) {
-        archive += piece.bytes();
+        archive += QByteArrayView(piece.bytes());
     }
     auto kubeconfig = readKubeconfigArchive(archive);
     wipe(archive);
@@ -162,16 +168,16 @@ Async<Secret> fetchKubeconfig(Connection connection, std::stop_token stop)
 Async<std::optional<bool>> hasFiles(Connection connection, QString folder, std::stop_token stop)
 {
     machine::ListRequest request;
-    request.setRoot(folder);
-    const auto files
-        = co_await callStream<machine::FileInfo>(connection, &Machine::List, request, stop);
+    request.set_root(folder.toStdString());
+    const auto files = co_await callStream<machine::FileInfo>(
+        connection, "/machine.MachineService/List", request, stop);
     if (!files && files.error().error.code == ErrorCode::Unexpected) {
         co_return std::nullopt;
     }
     if (!files) {
         co_return std::unexpected(files.error().error);
     }
-    const auto isRead = [](const machine::FileInfo &file) { return file.error().isEmpty(); };
+    const auto isRead = [](const machine::FileInfo &file) { return file.error().empty(); };
     if (files->isEmpty() || !std::ranges::all_of(*files, isRead)) {
         co_return std::nullopt;
     }
@@ -182,14 +188,15 @@ Async<std::optional<bool>> askForEtcdData(Connection connection, std::stop_token
 {
     CASTELLO_CO_TRY(reply,
         callUnary<machine::ServiceListResponse>(
-            connection, &Machine::ServiceList, Empty(), Effect::Reads, stop));
+            connection, "/machine.MachineService/ServiceList", Empty(), Effect::Reads, stop));
     const auto list = onlyItem(reply);
     if (!list) {
         co_return std::unexpected(list.error());
     }
     const auto &services = list->services();
-    const auto etcd = std::ranges::find(services, u"etcd"_s, &machine::ServiceInfo::id_proto);
-    const QString state = etcd == services.cend() ? QString() : etcd->state();
+    const auto etcd = std::ranges::find(services, "etcd", &machine::ServiceInfo::id);
+    const QString state
+        = etcd == services.cend() ? QString() : QString::fromStdString(etcd->state());
     CASTELLO_CO_TRY(files, hasFiles(connection, kEtcdDataFolder, stop));
     co_return castello::hasEtcdData(state, files);
 }
@@ -206,7 +213,8 @@ TalosClient::TalosClient(SocketAddress endpoint,
 
 Async<TalosVersion> TalosClient::version(std::stop_token stop) const
 {
-    return call(m_connection, Effect::Reads, &Machine::Version, Empty(), toVersion, stop);
+    return call(
+        m_connection, Effect::Reads, "/machine.MachineService/Version", Empty(), toVersion, stop);
 }
 
 Async<TalosStage> TalosClient::stage(std::stop_token stop) const
@@ -222,9 +230,14 @@ Async<QList<Trouble>> TalosClient::troubles(std::stop_token stop) const
 Async<QList<TalosContainer>> TalosClient::containers(std::stop_token stop) const
 {
     machine::ContainersRequest request;
-    request.setNamespace_(u"k8s.io"_s);
-    request.setDriver(1);
-    return call(m_connection, Effect::Reads, &Machine::Containers, request, toContainers, stop);
+    request.set_namespace_("k8s.io");
+    request.set_driver(1);
+    return call(m_connection,
+        Effect::Reads,
+        "/machine.MachineService/Containers",
+        request,
+        toContainers,
+        stop);
 }
 
 Async<QList<TalosResource>> TalosClient::resources(
@@ -298,17 +311,17 @@ Async<bool> TalosClient::hasExtension(QString extension, std::stop_token stop) c
 Async<AppliedConfig> TalosClient::applyConfiguration(
     Secret config, ApplyTime when, std::stop_token stop) const
 {
-    using Mode = machine::ApplyConfigurationRequest::Mode;
+    using Mode = machine::ApplyConfigurationRequest;
     machine::ApplyConfigurationRequest request;
-    request.setData(config.reveal().toByteArray());
+    request.set_data(config.reveal().data(), std::size_t(config.reveal().size()));
     // 0, the default, is REBOOT, which a running machine of v1.14 refuses.
-    request.setMode(when == ApplyTime::NextStart ? Mode::STAGED
-            : when == ApplyTime::Never           ? Mode::TRY
-                                                 : Mode::AUTO);
-    request.setDryRun(isDryRun(when));
+    request.set_mode(when == ApplyTime::NextStart ? Mode::STAGED
+            : when == ApplyTime::Never            ? Mode::TRY
+                                                  : Mode::AUTO);
+    request.set_dry_run(isDryRun(when));
     return withRestartAsAnswer(call(m_connection,
         isDryRun(when) ? Effect::Reads : Effect::Changes,
-        &Machine::ApplyConfiguration,
+        "/machine.MachineService/ApplyConfiguration",
         request,
         toAppliedConfig,
         stop));
@@ -324,8 +337,13 @@ Async<QList<EtcdMember>> TalosClient::etcdMembers(std::stop_token stop) const
     machine::EtcdMemberListRequest request;
     // Otherwise Talos dials the control planes that it knows. Without discovery and without an API
     // server it knows only the VIP, and the call hangs.
-    request.setQueryLocal(true);
-    return call(m_connection, Effect::Reads, &Machine::EtcdMemberList, request, toMembers, stop);
+    request.set_query_local(true);
+    return call(m_connection,
+        Effect::Reads,
+        "/machine.MachineService/EtcdMemberList",
+        request,
+        toMembers,
+        stop);
 }
 
 Async<std::optional<bool>> TalosClient::hasEtcdData(std::stop_token stop) const
@@ -337,7 +355,7 @@ Async<void> TalosClient::etcdForfeitLeadership(std::stop_token stop) const
 {
     return call(m_connection,
         Effect::Changes,
-        &Machine::EtcdForfeitLeadership,
+        "/machine.MachineService/EtcdForfeitLeadership",
         machine::EtcdForfeitLeadershipRequest(),
         nothing<machine::EtcdForfeitLeadershipResponse>,
         stop);
@@ -347,7 +365,7 @@ Async<void> TalosClient::etcdLeave(std::stop_token stop) const
 {
     return call(m_connection,
         Effect::Changes,
-        &Machine::EtcdLeaveCluster,
+        "/machine.MachineService/EtcdLeaveCluster",
         machine::EtcdLeaveClusterRequest(),
         nothing<machine::EtcdLeaveClusterResponse>,
         stop);
@@ -356,10 +374,10 @@ Async<void> TalosClient::etcdLeave(std::stop_token stop) const
 Async<void> TalosClient::etcdRemoveMember(quint64 id, std::stop_token stop) const
 {
     machine::EtcdRemoveMemberByIDRequest request;
-    request.setMemberId(id);
+    request.set_member_id(id);
     return call(m_connection,
         Effect::Changes,
-        &Machine::EtcdRemoveMemberByID,
+        "/machine.MachineService/EtcdRemoveMemberByID",
         request,
         nothing<machine::EtcdRemoveMemberByIDResponse>,
         stop);
@@ -377,7 +395,12 @@ Async<void> TalosClient::etcdDatabase(TakePiece take, std::stop_token stop) cons
 
 Async<EtcdStatus> TalosClient::etcdStatus(std::stop_token stop) const
 {
-    return call(m_connection, Effect::Reads, &Machine::EtcdStatus, Empty(), toEtcdStatus, stop);
+    return call(m_connection,
+        Effect::Reads,
+        "/machine.MachineService/EtcdStatus",
+        Empty(),
+        toEtcdStatus,
+        stop);
 }
 
 Async<void> TalosClient::uploadEtcd(GivePiece give, std::stop_token stop) const
@@ -388,7 +411,7 @@ Async<void> TalosClient::uploadEtcd(GivePiece give, std::stop_token stop) const
 Async<BootstrapOutcome> TalosClient::restoreEtcd(std::stop_token stop) const
 {
     machine::BootstrapRequest request;
-    request.setRecoverEtcd(true);
+    request.set_recover_etcd(true);
     return bootstrapOnce(m_connection, request, stop);
 }
 
@@ -399,16 +422,15 @@ Async<Secret> TalosClient::kubeconfig(std::stop_token stop) const
 
 Async<void> TalosClient::wipeEphemeral(std::stop_token stop) const
 {
-    machine::ResetPartitionSpec ephemeral;
-    ephemeral.setLabel(QStringLiteral("EPHEMERAL"));
-    ephemeral.setWipe(true);
     machine::ResetRequest request;
-    request.setReboot(true);
-    request.setSystemPartitionsToWipe({ephemeral});
-    request.setMode(machine::ResetRequest::WipeMode::SYSTEM_DISK);
+    machine::ResetPartitionSpec &ephemeral = *request.add_system_partitions_to_wipe();
+    ephemeral.set_label("EPHEMERAL");
+    ephemeral.set_wipe(true);
+    request.set_reboot(true);
+    request.set_mode(machine::ResetRequest::SYSTEM_DISK);
     return call(m_connection,
         Effect::Changes,
-        &Machine::Reset,
+        "/machine.MachineService/Reset",
         request,
         nothing<machine::ResetResponse>,
         stop);

@@ -9,11 +9,11 @@ namespace castello {
 
 inline const QByteArray kHttp2 = QByteArrayLiteral("h2");
 
-/// Whom we trust at an address that is already mapped, and who we are. QtGrpc cannot expect another
-/// name than the one it dials, so neither does the probe.
+/// Whom we trust at an address that is already mapped, and who we are. The call expects the name
+/// that it dials, and so does the probe.
 [[nodiscard]] TlsTrust talosTrust(const TalosAccess &access, const SocketAddress &dialled);
 
-/// Looks why QtGrpc could not talk to a machine. In maintenance any certificate is right.
+/// Finds out why a call could not connect to a machine. In maintenance any certificate is right.
 /// Errors: as probeTls.
 [[nodiscard]] Async<TlsFinding> probeTalosTls(TalosEntry entry,
     SocketAddress dialled,

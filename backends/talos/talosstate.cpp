@@ -4,28 +4,25 @@
 
 #include "backends/talos/grpccall.h"
 #include "backends/talos/talosresource.h"
-#include "state.qpb.h"
-#include "state_client.grpc.qpb.h"
+#include "state.pb.h"
 
 namespace castello {
 
 namespace {
 
 using namespace talosresource;
-namespace cosi = talosapi::cosi;
-using State = cosi::resource::State::Client;
 
 Async<QString> specOf(
     TalosConnectionPointer connection, TalosResourceType type, QString id, std::stop_token stop)
 {
     cosi::resource::GetRequest request;
-    request.setNamespace_(type.space);
-    request.setType(type.type);
-    request.setId_proto(id);
+    request.set_namespace_(QString(type.space).toStdString());
+    request.set_type(QString(type.type).toStdString());
+    request.set_id(id.toStdString());
     CASTELLO_CO_TRY(reply,
         callUnary<cosi::resource::GetResponse>(
-            connection, &State::Get, request, Effect::Reads, stop));
-    co_return reply.resource().spec().yamlSpec();
+            connection, "/cosi.resource.State/Get", request, Effect::Reads, stop));
+    co_return QString::fromStdString(reply.resource().spec().yaml_spec());
 }
 
 Async<TalosResource> get(
@@ -39,14 +36,16 @@ Async<QList<TalosResource>> list(
     TalosConnectionPointer connection, TalosResourceType type, std::stop_token stop)
 {
     cosi::resource::ListRequest request;
-    request.setNamespace_(type.space);
-    request.setType(type.type);
-    CASTELLO_CO_TRY(
-        replies, callStream<cosi::resource::ListResponse>(connection, &State::List, request, stop));
+    request.set_namespace_(QString(type.space).toStdString());
+    request.set_type(QString(type.type).toStdString());
+    CASTELLO_CO_TRY(replies,
+        callStream<cosi::resource::ListResponse>(
+            connection, "/cosi.resource.State/List", request, stop));
     QList<TalosResource> resources;
     for (const auto &reply : replies) {
         const auto &resource = reply.resource();
-        auto read = readTalosResource(resource.metadata().id_proto(), resource.spec().yamlSpec());
+        auto read = readTalosResource(QString::fromStdString(resource.metadata().id()),
+            QString::fromStdString(resource.spec().yaml_spec()));
         if (!read) {
             co_return std::unexpected(std::move(read).error());
         }

@@ -15,8 +15,6 @@
 
 namespace castello {
 
-using TalosConnectionPointer = std::shared_ptr<const TalosConnection>;
-
 [[nodiscard]] Async<TalosStage> inspectStage(
     TalosConnectionPointer connection, std::stop_token stop);
 [[nodiscard]] Async<QUuid> inspectUuid(TalosConnectionPointer connection, std::stop_token stop);

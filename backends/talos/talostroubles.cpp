@@ -4,8 +4,7 @@
 
 #include "backends/talos/containers.h"
 #include "backends/talos/grpccall.h"
-#include "machine.qpb.h"
-#include "machine_client.grpc.qpb.h"
+#include "machine.pb.h"
 #include "model/yaml/yamljson.h"
 
 #include <QTimeZone>
@@ -16,35 +15,34 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-using MachineCalls = talosapi::machine::MachineService::Client;
-
 constexpr std::chrono::seconds kLongestSilence {60};
 
-TalosService toService(const talosapi::machine::ServiceInfo &info)
+TalosService toService(const machine::ServiceInfo &info)
 {
-    TalosService service {info.id_proto(), info.state()};
+    TalosService service {QString::fromStdString(info.id()), QString::fromStdString(info.state())};
     if (!info.health().unknown()) {
         service.isHealthy = info.health().healthy();
     }
-    service.healthMessage = info.health().lastMessage();
+    service.healthMessage = QString::fromStdString(info.health().last_message());
     for (const auto &event : info.events().events()) {
         const QDateTime time = QDateTime::fromSecsSinceEpoch(event.ts().seconds(), QTimeZone::UTC);
-        service.events.append(
-            {time.addMSecs(event.ts().nanos() / 1'000'000), event.state(), event.msg()});
+        service.events.append({time.addMSecs(event.ts().nanos() / 1'000'000),
+            QString::fromStdString(event.state()),
+            QString::fromStdString(event.msg())});
     }
     return service;
 }
 
 /// Source: Talos v1.13.9 internal/pkg/containers/cri, parseContainerDisplay.
-talosapi::machine::LogsRequest logsRequest(const LogSource &source, int tail, bool follows)
+machine::LogsRequest logsRequest(const LogSource &source, int tail, bool follows)
 {
     const bool isService = source.kind == LogSource::Kind::Service;
-    talosapi::machine::LogsRequest request;
-    request.setNamespace_(isService ? u"system"_s : u"k8s.io"_s);
-    request.setId_proto(talosLogId(source));
-    request.setDriver(isService ? 0 : 1);
-    request.setFollow(follows);
-    request.setTailLines(tail);
+    machine::LogsRequest request;
+    request.set_namespace_(isService ? "system" : "k8s.io");
+    request.set_id(talosLogId(source).toStdString());
+    request.set_driver(isService ? 0 : 1);
+    request.set_follow(follows);
+    request.set_tail_lines(tail);
     return request;
 }
 
@@ -107,14 +105,15 @@ Async<QList<Trouble>> stoppedControlPlanePods(
 Async<QList<TalosService>> askForServices(TalosConnectionPointer connection, std::stop_token stop)
 {
     CASTELLO_CO_TRY(reply,
-        callUnary<talosapi::machine::ServiceListResponse>(connection,
-            &MachineCalls::ServiceList,
-            talosapi::common::Empty(),
+        callUnary<machine::ServiceListResponse>(connection,
+            "/machine.MachineService/ServiceList",
+            common::Empty(),
             Effect::Reads,
             stop));
     QList<TalosService> services;
-    const auto told = reply.messages().value(0).services();
-    std::ranges::transform(told, std::back_inserter(services), toService);
+    for (const auto &message : reply.messages()) {
+        std::ranges::transform(message.services(), std::back_inserter(services), toService);
+    }
     co_return services;
 }
 
@@ -125,7 +124,7 @@ Async<void> streamLog(TalosConnectionPointer connection,
     TakePiece take,
     std::stop_token stop)
 {
-    using talosapi::common::Data;
+    using common::Data;
     if (follows) { // whether it is there at all is not waited for as long
         if (auto services = co_await askForServices(connection, stop); !services) {
             Error error = std::move(services).error();
@@ -139,18 +138,21 @@ Async<void> streamLog(TalosConnectionPointer connection,
     }
     const bool isKernel = source.kind == LogSource::Kind::Kernel;
     const std::function<Result<void>(const Data &)> pass = [&take, isKernel](const Data &data) {
-        const bool lacksEnd = isKernel && !data.bytes().endsWith('\n'); // one message each
+        const bool lacksEnd = isKernel && !data.bytes().ends_with('\n'); // one message each
         return take(lacksEnd ? data.bytes() + '\n' : data.bytes());
     };
     if (isKernel) {
-        talosapi::machine::DmesgRequest request;
-        request.setTail(tail == 0);
-        request.setFollow(follows);
+        machine::DmesgRequest request;
+        request.set_tail(tail == 0);
+        request.set_follow(follows);
         CASTELLO_CO_CHECK(
-            callLongStream<Data>(connection, &MachineCalls::Dmesg, request, pass, stop));
+            callLongStream<Data>(connection, "/machine.MachineService/Dmesg", request, pass, stop));
     } else {
-        CASTELLO_CO_CHECK(callLongStream<Data>(
-            connection, &MachineCalls::Logs, logsRequest(source, tail, follows), pass, stop));
+        CASTELLO_CO_CHECK(callLongStream<Data>(connection,
+            "/machine.MachineService/Logs",
+            logsRequest(source, tail, follows),
+            pass,
+            stop));
     }
     co_return {};
 }

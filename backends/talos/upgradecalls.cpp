@@ -4,14 +4,13 @@
 #include "backends/talos/grpccall.h"
 #include "backends/talos/talosclient.h"
 #include "backends/talos/talosstate.h"
-#include "machine.qpb.h"
-#include "machine_client.grpc.qpb.h"
+#include "machine.pb.h"
 
 namespace castello {
 
 namespace {
 
-namespace api = talosapi::machine;
+namespace api = ::machine;
 
 /// An image is hundreds of megabytes, and an installer may be silent for long.
 TalosConnectionPointer withLongPatience(const TalosConnection &connection)
@@ -25,16 +24,14 @@ TalosConnectionPointer withLongPatience(const TalosConnection &connection)
 api::Containerd installersPlace()
 {
     api::Containerd place;
-    place.setDriver(1);
-    place.setSpace(quint32(ImageSpace::System));
+    place.set_driver(1);
+    place.set_space(quint32(ImageSpace::System));
     return place;
 }
 
 template <class Request>
-Async<void> acknowledged(TalosConnectionPointer connection,
-    UnaryMethod<api::MachineService::Client, Request> method,
-    Request request,
-    std::stop_token stop)
+Async<void> acknowledged(
+    TalosConnectionPointer connection, std::string method, Request request, std::stop_token stop)
 {
     CASTELLO_CO_TRY(reply,
         callUnary<api::Acknowledgements>(connection, method, request, Effect::Changes, stop));
@@ -44,18 +41,18 @@ Async<void> acknowledged(TalosConnectionPointer connection,
 Async<QString> pullByStream(TalosConnectionPointer connection, QString image, std::stop_token stop)
 {
     api::PullRequest request;
-    request.setContainerd(installersPlace());
-    request.setImageRef(image);
+    *request.mutable_containerd() = installersPlace();
+    request.set_image_ref(image.toStdString());
     QString name;
     const std::function take = [&name](const api::PullResponse &reply) {
-        name = reply.name().isEmpty() ? name : reply.name();
+        name = reply.name().empty() ? name : QString::fromStdString(reply.name());
         return Result<void>();
     };
     const auto pulled = co_await callLongStream<api::PullResponse>(
-        connection, &api::ImageService::Client::Pull, request, take, stop);
+        connection, "/machine.ImageService/Pull", request, take, stop);
     if (!pulled || name.isEmpty()) {
         co_return std::unexpected(
-            pulled ? garbledAnswer(*connection, Effect::Reads).error : pulled.error().error);
+            pulled ? garbledAnswer(*connection, Effect::Reads) : pulled.error().error);
     }
     co_return name;
 }
@@ -64,28 +61,26 @@ Async<InstallerOutcome> runInstaller(
     TalosConnectionPointer connection, QString pulled, std::stop_token stop)
 {
     constexpr qsizetype kLastLetters = 600;
-    api::InstallSource source;
-    source.setImageName(pulled);
     api::InstallRequest request;
-    request.setContainerd(installersPlace());
-    request.setSource(source);
+    *request.mutable_containerd() = installersPlace();
+    request.mutable_source()->set_image_name(pulled.toStdString());
     std::optional<int> exitCode;
     QString words;
     const std::function take = [&](const api::InstallResponse &reply) {
-        if (reply.progress().hasExitCode()) {
-            exitCode = reply.progress().exitCode();
-        } else if (reply.progress().hasText()) { // v1.13 cuts lines anywhere
-            words = (words + reply.progress().text()).right(kLastLetters);
+        if (reply.progress().has_exit_code()) {
+            exitCode = reply.progress().exit_code();
+        } else if (reply.progress().has_text()) { // v1.13 cuts lines anywhere
+            words = (words + QString::fromStdString(reply.progress().text())).right(kLastLetters);
         }
         return Result<void>();
     };
     const auto ended = co_await callLongStream<api::InstallResponse>(
-        connection, &api::LifecycleService::Client::Upgrade, request, take, stop);
+        connection, "/machine.LifecycleService/Upgrade", request, take, stop);
     if (exitCode) {
         co_return InstallerOutcome {*exitCode, words.simplified()};
     }
     co_return std::unexpected(
-        ended ? garbledAnswer(*connection, Effect::Changes).error : ended.error().error);
+        ended ? garbledAnswer(*connection, Effect::Changes) : ended.error().error);
 }
 
 /// The resource is the config's text, or that as one scalar.
@@ -110,10 +105,10 @@ Async<QList<QJsonObject>> readManifests(TalosConnectionPointer connection, std::
 Async<void> TalosClient::pullImage(QString image, ImageSpace space, std::stop_token stop) const
 {
     api::ImagePullRequest request;
-    request.setSpace(quint32(space));
-    request.setReference(image);
+    request.set_space(quint32(space));
+    request.set_reference(image.toStdString());
     return acknowledged(
-        withLongPatience(*m_connection), &api::MachineService::Client::ImagePull, request, stop);
+        withLongPatience(*m_connection), "/machine.MachineService/ImagePull", request, stop);
 }
 
 Async<QString> TalosClient::pullInstaller(QString image, std::stop_token stop) const
@@ -129,16 +124,15 @@ Async<InstallerOutcome> TalosClient::install(QString pulled, std::stop_token sto
 Async<void> TalosClient::installAndReboot(QString image, std::stop_token stop) const
 {
     api::UpgradeRequest request;
-    request.setImage(image);
-    request.setPreserve(true);
+    request.set_image(image.toStdString());
+    request.set_preserve(true);
     return acknowledged(
-        withLongPatience(*m_connection), &api::MachineService::Client::Upgrade, request, stop);
+        withLongPatience(*m_connection), "/machine.MachineService/Upgrade", request, stop);
 }
 
 Async<void> TalosClient::reboot(std::stop_token stop) const
 {
-    return acknowledged(
-        m_connection, &api::MachineService::Client::Reboot, api::RebootRequest(), stop);
+    return acknowledged(m_connection, "/machine.MachineService/Reboot", api::RebootRequest(), stop);
 }
 
 Async<KubernetesVersions> TalosClient::kubernetesVersions(std::stop_token stop) const

@@ -19,3 +19,6 @@ target_link_libraries(castello-engine-bench PRIVATE castello_test_castlestage)
 castello_add_executable(castello-living-bench castello-living-bench.cpp)
 target_link_libraries(castello-living-bench PRIVATE castello_window castello_test_places Qt6::Test)
 add_dependencies(castello-living-bench castello-lab)
+
+castello_add_executable(castello-snapshot-bench castello-snapshot-bench.cpp)
+target_link_libraries(castello-snapshot-bench PRIVATE castello_talos castello_talos_proto castello_test_grpc castello_test_places Qt6::Test)

@@ -43,9 +43,9 @@ const QList<Rule> &rules()
             {u"tests/backends/lab/guests/"_s, u"tests/gates/"_s}},
         {"a switch that trusts every certificate",
             QRegularExpression(
-                u"setInsecure\\w*\\((?!false)|ignoreSslErrors|VerifyNone|QueryPeer"_s),
+                u"setInsecure\\w*\\((?!false)|ignoreSslErrors|VerifyNone|QueryPeer|NoOpCertificateVerifier|verify_server_certs"_s),
             kCode,
-            {u"backends/talos/grpccall.cpp"_s, // a machine in maintenance has no identity yet
+            {u"backends/talos/grpcstream.cpp"_s, // a machine in maintenance has no identity yet
                 u"backends/http/tlstrust.cpp"_s, // a pinned certificate takes the place of the
                                                  // authorities
                 u"backends/http/httpexchange.cpp"_s, // after the pinned certificate was compared

@@ -19,4 +19,4 @@ endif()
 
 castello_add_library(castello_test_grpc)
 target_sources(castello_test_grpc PRIVATE scriptedgrpc.cpp)
-target_link_libraries(castello_test_grpc PUBLIC castello_http castello_secrets castello_grpc_server)
+target_link_libraries(castello_test_grpc PUBLIC castello_http castello_secrets castello_grpc)

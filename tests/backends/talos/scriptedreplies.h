@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "machine.qpb.h"
-#include "state.qpb.h"
+#include "machine.pb.h"
+#include "state.pb.h"
 #include "tests/support/scriptedgrpc.h"
-
-#include <QProtobufSerializer>
 
 /// What a Talos machine answers, for a ScriptedGrpcServer.
 
@@ -17,30 +15,28 @@ using namespace Qt::StringLiterals;
 template <class Message>
 QByteArray bytesOf(const Message &message)
 {
-    QProtobufSerializer serializer;
-    return message.serialize(&serializer);
+    return QByteArray::fromStdString(message.SerializeAsString());
 }
 
 template <class Message>
 Message messageOf(const QByteArray &bytes)
 {
-    QProtobufSerializer serializer;
     Message message;
-    message.deserialize(&serializer, bytes);
+    (void)message.ParseFromString(bytes.toStdString());
     return message;
 }
 
 inline GrpcReply versionReply()
 {
-    talosapi::machine::VersionInfo info;
-    info.setTag(u"v1.13.9"_s);
-    talosapi::machine::PlatformInfo platform;
-    platform.setName(u"nocloud"_s);
-    talosapi::machine::Version version;
-    version.setVersion(info);
-    version.setPlatform(platform);
-    talosapi::machine::VersionResponse response;
-    response.setMessages({version});
+    ::machine::VersionInfo info;
+    info.set_tag("v1.13.9");
+    ::machine::PlatformInfo platform;
+    platform.set_name("nocloud");
+    ::machine::Version version;
+    *version.mutable_version() = info;
+    *version.mutable_platform() = platform;
+    ::machine::VersionResponse response;
+    *response.add_messages() = version;
     return {{bytesOf(response)}};
 }
 
@@ -50,22 +46,22 @@ inline GrpcReply noAnswer()
 }
 
 // A resource as Get and as List send it.
-inline talosapi::cosi::resource::Resource resourceOf(const QString &id, const QString &yaml)
+inline ::cosi::resource::Resource resourceOf(const QString &id, const QString &yaml)
 {
-    talosapi::cosi::resource::Metadata metadata;
-    metadata.setId_proto(id);
-    talosapi::cosi::resource::Spec spec;
-    spec.setYamlSpec(yaml);
-    talosapi::cosi::resource::Resource resource;
-    resource.setMetadata(metadata);
-    resource.setSpec(spec);
+    ::cosi::resource::Metadata metadata;
+    metadata.set_id(id.toStdString());
+    ::cosi::resource::Spec spec;
+    spec.set_yaml_spec(yaml.toStdString());
+    ::cosi::resource::Resource resource;
+    *resource.mutable_metadata() = metadata;
+    *resource.mutable_spec() = spec;
     return resource;
 }
 
 inline GrpcReply getReply(const QString &yaml)
 {
-    talosapi::cosi::resource::GetResponse response;
-    response.setResource(resourceOf(u"x"_s, yaml));
+    ::cosi::resource::GetResponse response;
+    *response.mutable_resource() = resourceOf(u"x"_s, yaml);
     return {{bytesOf(response)}};
 }
 
@@ -73,8 +69,8 @@ inline GrpcReply listReply(const QList<std::pair<QString, QString>> &resources)
 {
     GrpcReply reply;
     for (const auto &[id, yaml] : resources) {
-        talosapi::cosi::resource::ListResponse response;
-        response.setResource(resourceOf(id, yaml));
+        ::cosi::resource::ListResponse response;
+        *response.mutable_resource() = resourceOf(id, yaml);
         reply.messages.append(bytesOf(response));
     }
     return reply;

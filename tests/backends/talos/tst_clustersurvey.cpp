@@ -42,7 +42,8 @@ GrpcReply answerAs(const QString &name, const QByteArray &method, const QByteArr
         return versionReply();
     }
     const QString type
-        = messageOf<talosapi::cosi::resource::ListRequest>(request).type().section(u'.', 0, 0);
+        = QString::fromStdString(messageOf<::cosi::resource::ListRequest>(request).type())
+              .section(u'.', 0, 0);
     if (method.endsWith("/Get")) { // the config as older releases serve it
         return getReply(type == u"SystemDisks" ? u"diskID: sda"_s
                                                : u"machine: {type: worker}\n---\nkind: A\n"_s);

@@ -5,13 +5,12 @@
 #include "backends/secrets/pki/pki.h"
 #include "backends/talos/etcdsnapshot.h"
 #include "backends/talos/talosclient.h"
-#include "machine.qpb.h"
+#include "machine.pb.h"
 #include "tests/support/await.h"
 #include "tests/support/loopback.h"
 #include "tests/support/scriptedgrpc.h"
 #include "tests/support/timeouts.h"
 
-#include <QProtobufSerializer>
 #include <QTest>
 
 namespace tst_etcdcalls {
@@ -28,12 +27,12 @@ const auto kNotBefore = QDateTime::currentDateTimeUtc().addSecs(-60);
 /// In messages of a kilobyte, as Talos sends it.
 QList<QByteArray> inPieces(const QByteArray &bytes)
 {
-    QProtobufSerializer serializer;
     QList<QByteArray> messages;
     for (qsizetype at = 0; at < bytes.size(); at += 1024) {
-        talosapi::common::Data data;
-        data.setBytes(bytes.sliced(at, std::min<qsizetype>(1024, bytes.size() - at)));
-        messages.append(data.serialize(&serializer));
+        ::common::Data data;
+        data.set_bytes(
+            bytes.sliced(at, std::min<qsizetype>(1024, bytes.size() - at)).toStdString());
+        messages.append(QByteArray::fromStdString(data.SerializeAsString()));
     }
     return messages;
 }
@@ -216,13 +215,14 @@ void TestEtcdCalls::uploadEndsWhereNothingComes()
     };
     QCOMPARE(await(client(server).uploadEtcd(breaks, {})).error().message, u"damaged"_s);
 
-    const auto nothing = []() -> Result<Secret> { return Secret(); };
-    const auto late = await(client(server, {300ms, 300ms}).uploadEtcd(nothing, {}));
+    const GivePiece onePiece
+        = [rest = "e"_ba]() mutable -> Result<Secret> { return Secret(std::exchange(rest, {})); };
+    const auto late = await(client(server, {300ms, 300ms}).uploadEtcd(onePiece, {}));
     QVERIFY(!late);
     QCOMPARE(late.error().code, ErrorCode::UnknownOutcome);
     const auto another = serving({.isSilent = true});
     std::stop_source stop;
-    auto task = client(another).uploadEtcd(nothing, stop.get_token());
+    auto task = client(another).uploadEtcd(onePiece, stop.get_token());
     QTRY_COMPARE(another.calls().size(), 1);
     stop.request_stop();
     QCOMPARE(await(std::move(task)).error().code, ErrorCode::Cancelled);

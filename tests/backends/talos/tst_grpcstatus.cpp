@@ -15,8 +15,6 @@ class TestGrpcStatus : public QObject
 private Q_SLOTS:
     void explains_data();
     void explains();
-    void decodes_data();
-    void decodes();
 };
 
 void TestGrpcStatus::explains_data()
@@ -57,26 +55,6 @@ void TestGrpcStatus::explains()
         QCOMPARE(failure.error.detail, u"words"_s);
         QVERIFY(failure.error.message.contains(u"cp-1"));
     }
-}
-
-void TestGrpcStatus::decodes_data()
-{
-    QTest::addColumn<QString>("wire");
-    QTest::addColumn<QString>("text");
-    QTest::newRow("plain") << u"etcd data directory is not empty"_s
-                           << u"etcd data directory is not empty"_s;
-    QTest::newRow("umlauts and quotes") << u"%E2%80%9C%C3%A9%E2%80%9D"_s << u"“é”"_s;
-    QTest::newRow("an encoded percent sign") << u"100%25"_s << u"100%"_s;
-    QTest::newRow("not encoded at all") << u"“é”"_s << u"“é”"_s;
-    QTest::newRow("a stray percent sign") << u"100% sure"_s << u"100% sure"_s;
-    QTest::newRow("stray percent signs at the end") << u"%4 of 100%"_s << u"%4 of 100%"_s;
-    QTest::newRow("a sign and blanks") << u"%+1%  "_s << u"%+1%  "_s;
-}
-
-void TestGrpcStatus::decodes()
-{
-    QFETCH(QString, wire);
-    QTEST(decodeGrpcMessage(wire), "text");
 }
 
 QTEST_GUILESS_MAIN(TestGrpcStatus)

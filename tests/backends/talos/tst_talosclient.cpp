@@ -9,7 +9,6 @@
 #include "tests/support/scriptedgrpc.h"
 #include "tests/support/timeouts.h"
 
-#include <QProtobufSerializer>
 #include <QTest>
 
 namespace tst_talosclient {
@@ -18,7 +17,6 @@ using namespace castello;
 using namespace castello::test;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
-namespace machine = talosapi::machine;
 
 /// A machine with a script, and everything that it takes to be let in.
 class TestTalosClient : public QObject
@@ -114,10 +112,9 @@ void TestTalosClient::asksAMachineInMaintenance()
 {
     const ScriptedGrpcServer server(
         m_maintenance, {}, [](const QByteArray &, const QByteArray &request) {
-            const auto get = messageOf<talosapi::cosi::resource::GetRequest>(request);
-            const bool isRight = get.namespace_() == u"runtime"
-                && get.type() == u"MachineStatuses.runtime.talos.dev"
-                && get.id_proto() == u"machine";
+            const auto get = messageOf<::cosi::resource::GetRequest>(request);
+            const bool isRight = get.namespace_() == "runtime"
+                && get.type() == "MachineStatuses.runtime.talos.dev" && get.id() == "machine";
             return isRight
                 ? getReply(u"stage: maintenance\nstatus:\n    ready: false\n    unmetConditions:\n"
                            "        - name: network\n          reason: no address\n"_s)
@@ -136,26 +133,26 @@ void TestTalosClient::sendsTheConfigInTheModeOfItsTime()
         m_maintenance, {}, [&](const QByteArray &, const QByteArray &request) {
             sent = request;
             machine::ApplyConfiguration item;
-            item.setMode(machine::ApplyConfigurationRequest::Mode::REBOOT);
-            item.setWarnings({u"careful"_s});
+            item.set_mode(machine::ApplyConfigurationRequest::REBOOT);
+            item.add_warnings("careful");
             machine::ApplyConfigurationResponse response;
-            response.setMessages({item});
+            *response.add_messages() = item;
             return GrpcReply {{bytesOf(response)}};
         });
     const auto client = clientOf(server.port(), TalosMaintenance());
-    using Mode = machine::ApplyConfigurationRequest::Mode;
+    using Mode = machine::ApplyConfigurationRequest;
     for (const ApplyTime when :
         {ApplyTime::Never, ApplyTime::Now, ApplyTime::Soon, ApplyTime::NextStart}) {
         const auto applied = await(client.applyConfiguration(Secret("machine: {}"_ba), when, {}));
         QVERIFY(applied);
         QCOMPARE(*applied, (AppliedConfig {AppliedConfig::Mode::Reboot, {u"careful"_s}}));
         const auto request = messageOf<machine::ApplyConfigurationRequest>(sent);
-        QCOMPARE(request.data(), "machine: {}"_ba);
+        QCOMPARE(request.data(), std::string("machine: {}"));
         QCOMPARE(request.mode(),
             when == ApplyTime::NextStart   ? Mode::STAGED
                 : when == ApplyTime::Never ? Mode::TRY
                                            : Mode::AUTO);
-        QCOMPARE(request.dryRun(), when == ApplyTime::Never || when == ApplyTime::Soon);
+        QCOMPARE(request.dry_run(), when == ApplyTime::Never || when == ApplyTime::Soon);
     }
 }
 
@@ -208,13 +205,13 @@ void TestTalosClient::readsEtcdMembers()
 {
     const auto server = running([](const QByteArray &, const QByteArray &) {
         machine::EtcdMember member;
-        member.setId_proto(0xfedcba9876543210ULL);
-        member.setHostname(u"cp-1"_s);
-        member.setIsLearner(true);
+        member.set_id(0xfedcba9876543210ULL);
+        member.set_hostname("cp-1");
+        member.set_is_learner(true);
         machine::EtcdMembers members;
-        members.setMembers({member});
+        *members.add_members() = member;
         machine::EtcdMemberListResponse response;
-        response.setMessages({members});
+        *response.add_messages() = members;
         return GrpcReply {{bytesOf(response)}};
     });
     const auto members = await(clientOf(server.port()).etcdMembers({}));
@@ -247,19 +244,19 @@ void TestTalosClient::looksForEtcdData()
     const auto server = running([&](const QByteArray &method, const QByteArray &request) {
         if (method.endsWith("/ServiceList")) {
             machine::ServiceInfo etcd;
-            etcd.setId_proto(u"etcd"_s);
-            etcd.setState(state);
+            etcd.set_id("etcd");
+            etcd.set_state(state.toStdString());
             machine::ServiceList list;
-            list.setServices({etcd});
+            *list.add_services() = etcd;
             machine::ServiceListResponse response;
-            response.setMessages({list});
+            *response.add_messages() = list;
             return GrpcReply {{bytesOf(response)}};
         }
-        root = messageOf<machine::ListRequest>(request).root();
+        root = QString::fromStdString(messageOf<machine::ListRequest>(request).root());
         GrpcReply reply;
         for (const QString &name : files) {
             machine::FileInfo file;
-            file.setRelativeName(name);
+            file.set_relative_name(name.toStdString());
             reply.messages.append(bytesOf(file));
         }
         reply.status = files.isEmpty() ? 2 : 0;
@@ -275,21 +272,21 @@ void TestTalosClient::readsResources()
 {
     const auto server = running([](const QByteArray &method, const QByteArray &request) {
         if (method.endsWith("/Get")) {
-            const auto get = messageOf<talosapi::cosi::resource::GetRequest>(request);
-            if (get.type().startsWith(u"SystemDisks")) {
+            const auto get = messageOf<::cosi::resource::GetRequest>(request);
+            if (get.type().starts_with("SystemDisks")) {
                 return getReply(u"diskID: sda\ndevPath: /dev/sda\n"_s);
             }
             return getReply(u"uuid: 0b5c3c9e-1111-4222-8333-444455556666\n"_s);
         }
-        const auto list = messageOf<talosapi::cosi::resource::ListRequest>(request);
-        if (list.type().startsWith(u"Disks")) {
+        const auto list = messageOf<::cosi::resource::ListRequest>(request);
+        if (list.type().starts_with("Disks")) {
             return listReply(
                 {{u"sda"_s,
                      u"dev_path: /dev/sda\nsize: 42949672960\nreadonly: false\ncdrom: false\ntransport: virtio\n"_s},
                     {u"sr0"_s,
                         u"dev_path: /dev/sr0\nsize: 4194304\nreadonly: true\ncdrom: true\n"_s}});
         }
-        if (list.type().startsWith(u"LinkStatuses")) {
+        if (list.type().starts_with("LinkStatuses")) {
             return listReply(
                 {{u"eth0"_s,
                      u"hardwareAddr: bc:24:11:00:01:55\npermanentAddr: bc:24:11:00:01:55\n"_s},
@@ -320,12 +317,10 @@ void TestTalosClient::answersNoAboutWhatIsNotThere()
 {
     int status = 5;
     const auto server = running([&](const QByteArray &, const QByteArray &request) {
-        const auto get = messageOf<talosapi::cosi::resource::GetRequest>(request);
-        return get.id_proto() == u"apid"
-            ? getReply(u"running: true\nhealthy: false\nunknown: true\n"_s)
-            : get.id_proto() == u"etcd"
-            ? getReply(u"running: true\nhealthy: false\nunknown: false\n"_s)
-            : GrpcReply {.status = status};
+        const auto get = messageOf<::cosi::resource::GetRequest>(request);
+        return get.id() == "apid" ? getReply(u"running: true\nhealthy: false\nunknown: true\n"_s)
+            : get.id() == "etcd"  ? getReply(u"running: true\nhealthy: false\nunknown: false\n"_s)
+                                  : GrpcReply {.status = status};
     });
     const auto client = clientOf(server.port());
     QCOMPARE(await(client.isServiceHealthy(u"apid"_s, {})), Result<bool>(true));
@@ -348,8 +343,8 @@ void TestTalosClient::joinsTheKubeconfigStream()
         GrpcReply reply;
         for (const QByteArray &piece :
             {archive.first(7), archive.sliced(7, 50), archive.sliced(57)}) {
-            talosapi::common::Data data;
-            data.setBytes(piece);
+            ::common::Data data;
+            data.set_bytes(piece.toStdString());
             reply.messages.append(bytesOf(data));
         }
         return reply;

@@ -3,8 +3,8 @@
 #include "backends/secrets/pki/pki.h"
 #include "backends/talos/containers.h"
 #include "backends/talos/talosclient.h"
-#include "machine.qpb.h"
-#include "state.qpb.h"
+#include "machine.pb.h"
+#include "state.pb.h"
 #include "tests/support/await.h"
 #include "tests/support/files.h"
 #include "tests/support/loopback.h"
@@ -12,7 +12,6 @@
 #include "tests/support/shared.h"
 #include "tests/support/timeouts.h"
 
-#include <QProtobufSerializer>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -24,7 +23,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-namespace wire = talosapi::machine;
+namespace wire = ::machine;
 
 struct ScriptedMachine
 {
@@ -52,10 +51,9 @@ struct ScriptedMachine
     ScriptedGrpcServer server;
 };
 
-GrpcReply replyOf(const QProtobufMessage &message)
+GrpcReply replyOf(const google::protobuf::Message &message)
 {
-    QProtobufSerializer serializer;
-    return {{message.serialize(&serializer)}};
+    return {{QByteArray::fromStdString(message.SerializeAsString())}};
 }
 
 /// Events as `STATE: MESSAGE`; health is not known.
@@ -65,16 +63,16 @@ wire::ServiceInfo service(const QString &id, const QStringList &lines)
     wire::ServiceEvents events;
     for (const QString &line : lines) {
         wire::ServiceEvent event;
-        event.setState(line.section(u": "_s, 0, 0));
-        event.setMsg(line.section(u": "_s, 1));
-        events.setEvents(events.events() + QList {event});
-        info.setState(event.state());
+        event.set_state(line.section(u": "_s, 0, 0).toStdString());
+        event.set_msg(line.section(u": "_s, 1).toStdString());
+        *events.add_events() = event;
+        info.set_state(event.state());
     }
     wire::ServiceHealth health;
-    health.setUnknown(true);
-    info.setId_proto(id);
-    info.setEvents(events);
-    info.setHealth(health);
+    health.set_unknown(true);
+    info.set_id(id.toStdString());
+    *info.mutable_events() = events;
+    *info.mutable_health() = health;
     return info;
 }
 
@@ -86,12 +84,12 @@ GrpcReply containersIn(const QString &text)
     wire::Container message;
     for (const QRegularExpressionMatch &match : line.globalMatch(text)) {
         wire::ContainerInfo info;
-        info.setId_proto(match.captured(1));
-        info.setStatus(match.captured(2));
-        message.setContainers(message.containers() + QList {info});
+        info.set_id(match.captured(1).toStdString());
+        info.set_status(match.captured(2).toStdString());
+        *message.add_containers() = info;
     }
     wire::ContainersResponse response;
-    response.setMessages({message});
+    *response.add_messages() = message;
     return replyOf(response);
 }
 
@@ -101,7 +99,7 @@ ScriptedGrpcServer::Script recorded(const QString &path)
     return
         [text = QString::fromUtf8(contentOf(path))](const QByteArray &method, const QByteArray &) {
             wire::ServiceListResponse services;
-            services.setMessages({wire::ServiceList()});
+            *services.add_messages() = wire::ServiceList();
             if (method.endsWith("Containers")) {
                 return containersIn(text);
             }
@@ -113,35 +111,38 @@ GrpcReply unwell(const QByteArray &method, const QByteArray &request)
 {
     if (method.endsWith("ServiceList")) {
         wire::ServiceList list;
-        list.setServices({service(u"dashboard"_s, {u"Running: Process started"_s}),
-            service(u"ext-once"_s, {u"Finished: Service finished successfully"_s}),
-            service(u"etcd"_s, {u"Preparing: Running pre state"_s}),
-            service(
-                u"kubelet"_s, {u"Waiting: Error running kubelet"_s, u"Running: Started task"_s})});
+        for (const wire::ServiceInfo &info :
+            {service(u"dashboard"_s, {u"Running: Process started"_s}),
+                service(u"ext-once"_s, {u"Finished: Service finished successfully"_s}),
+                service(u"etcd"_s, {u"Preparing: Running pre state"_s}),
+                service(u"kubelet"_s,
+                    {u"Waiting: Error running kubelet"_s, u"Running: Started task"_s})}) {
+            *list.add_services() = info;
+        }
         wire::ServiceListResponse response;
-        response.setMessages({list});
+        *response.add_messages() = list;
         return replyOf(response);
     }
     if (method.endsWith("Containers")) {
         return containersIn({});
     }
     if (method.endsWith("Logs")) {
-        talosapi::common::Data data;
-        data.setBytes("exec format error\n");
+        ::common::Data data;
+        data.set_bytes("exec format error\n");
         return request.contains("kube-system/api-a:api") ? replyOf(data)
                                                          : GrpcReply {{}, 2, "not found"};
     }
-    namespace cosi = talosapi::cosi::resource;
+    namespace cosi = ::cosi::resource;
     cosi::Metadata metadata;
-    metadata.setId_proto(u"kube-system/api-a"_s);
+    metadata.set_id("kube-system/api-a");
     cosi::Spec spec;
-    spec.setYamlSpec(
-        u"containerStatuses: [{name: well, ready: true}, {name: api, state: {waiting: {reason: CrashLoopBackOff, message: back-off}}}]"_s);
+    spec.set_yaml_spec("containerStatuses: [{name: well, ready: true}, {name: api, state: "
+                       "{waiting: {reason: CrashLoopBackOff, message: back-off}}}]");
     cosi::Resource pod;
-    pod.setMetadata(metadata);
-    pod.setSpec(spec);
+    *pod.mutable_metadata() = metadata;
+    *pod.mutable_spec() = spec;
     cosi::ListResponse response;
-    response.setResource(pod);
+    *response.mutable_resource() = pod;
     return replyOf(response);
 }
 
@@ -210,11 +211,10 @@ private Q_SLOTS:
     void asksTheLocalEtcdMember()
     {
         const ScriptedMachine machine([](const QByteArray &, const QByteArray &bytes) {
-            QProtobufSerializer serializer;
             wire::EtcdMemberListRequest request;
             wire::EtcdMemberListResponse response;
-            response.setMessages({wire::EtcdMembers()});
-            return request.deserialize(&serializer, bytes) && request.queryLocal()
+            *response.add_messages() = wire::EtcdMembers();
+            return request.ParseFromString(bytes.toStdString()) && request.query_local()
                 ? replyOf(response)
                 : GrpcReply {{}, 14};
         });
@@ -224,8 +224,8 @@ private Q_SLOTS:
     void followsTheKernelUntilItIsCancelled()
     {
         const ScriptedMachine machine([](const QByteArray &method, const QByteArray &request) {
-            talosapi::common::Data data;
-            data.setBytes("kern: info: one message without its line break");
+            ::common::Data data;
+            data.set_bytes("kern: info: one message without its line break");
             GrpcReply reply = method.endsWith("Dmesg") ? replyOf(data) : unwell(method, request);
             reply.isSilent = method.endsWith("Dmesg") && !request.isEmpty(); // follow
             return reply;

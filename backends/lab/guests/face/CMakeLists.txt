@@ -1,31 +1,23 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 #
-# The Talos API for grpc++, from the same files as the client's. Generated code is not held to our
-# warnings; why its packages are renamed says talosproto.h.
+# The server side of the Talos API. Generated code is not held to our warnings.
 find_program(grpc_cpp_plugin grpc_cpp_plugin REQUIRED)
 set(proto_folder ${CMAKE_SOURCE_DIR}/backends/talos/proto)
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
-set(generated_sources)
-foreach(name common machine state storage)
-    set(outputs ${generated}/${name}.pb.cc ${generated}/${name}.grpc.pb.cc
-        ${generated}/${name}.pb.h ${generated}/${name}.grpc.pb.h)
-    add_custom_command(OUTPUT ${outputs}
+add_library(castello_lab_talos_proto STATIC)
+foreach(name machine state storage)
+    add_custom_command(OUTPUT ${generated}/${name}.grpc.pb.cc ${generated}/${name}.grpc.pb.h
         COMMAND ${CMAKE_COMMAND} -E make_directory ${generated}
-        COMMAND protoc -I ${proto_folder} --cpp_out=${generated} --grpc_out=${generated}
-            --plugin=protoc-gen-grpc=${grpc_cpp_plugin} ${proto_folder}/${name}.proto
+        COMMAND protoc -I ${proto_folder} --grpc_out=${generated}
+            --plugin=protoc-gen-grpc=${grpc_cpp_plugin} ${name}.proto
         DEPENDS ${proto_folder}/${name}.proto
         VERBATIM)
-    # The services share a unit. The messages cannot, because protoc gives their tables the same names in each file.
-    set_source_files_properties(${generated}/${name}.grpc.pb.cc PROPERTIES UNITY_GROUP services)
-    list(APPEND generated_sources ${outputs})
+    target_sources(castello_lab_talos_proto PRIVATE ${generated}/${name}.grpc.pb.cc)
 endforeach()
-add_library(castello_lab_talos_proto STATIC ${generated_sources})
-set_target_properties(castello_lab_talos_proto PROPERTIES POSITION_INDEPENDENT_CODE ON UNITY_BUILD ${CASTELLO_UNITY} UNITY_BUILD_MODE GROUP)
-target_compile_definitions(castello_lab_talos_proto PRIVATE
-    common=castello_lab_common cosi=castello_lab_cosi machine=castello_lab_machine)
+set_target_properties(castello_lab_talos_proto PROPERTIES POSITION_INDEPENDENT_CODE ON UNITY_BUILD ${CASTELLO_UNITY})
 target_include_directories(castello_lab_talos_proto SYSTEM PUBLIC ${generated})
-target_link_libraries(castello_lab_talos_proto PUBLIC castello_grpc_server)
+target_link_libraries(castello_lab_talos_proto PUBLIC castello_talos_proto)
 
 castello_add_library(castello_lab_guests_face)
 target_sources(castello_lab_guests_face PRIVATE

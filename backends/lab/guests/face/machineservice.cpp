@@ -10,7 +10,7 @@ namespace castello::lab {
 
 using namespace Qt::StringLiterals;
 
-namespace wire = castello_lab_machine;
+namespace wire = ::machine;
 
 namespace {
 
@@ -47,12 +47,12 @@ constexpr qsizetype kChunksBetweenLooks = 256;
 grpc::Status MachineService::stream(Context context,
     MachineMethod method,
     const CallResult<QByteArray> &bytes,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
+    grpc::ServerWriter<::common::Data> *writer)
 {
     if (!bytes) {
         return toStatus(bytes.error());
     }
-    castello_lab_common::Data data;
+    ::common::Data data;
     for (qsizetype at = 0; at < bytes->size(); at += kChunk) {
         if (at % (kChunksBetweenLooks * kChunk) == 0 && at > 0) {
             const auto isThere = m_access.call(*context,
@@ -101,9 +101,8 @@ grpc::Status MachineService::Bootstrap(
     return reply(answer, [&] { response->add_messages(); });
 }
 
-grpc::Status MachineService::Copy(Context context,
-    const wire::CopyRequest *request,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
+grpc::Status MachineService::Copy(
+    Context context, const wire::CopyRequest *request, grpc::ServerWriter<::common::Data> *writer)
 {
     const auto answer = m_access.call(
         *context, MachineMethod::Copy, [&](GuestPark &park, const TalosMachine &machine) {
@@ -160,7 +159,7 @@ grpc::Status MachineService::EtcdMemberList(Context context,
 }
 
 grpc::Status MachineService::EtcdRecover(Context context,
-    grpc::ServerReader<castello_lab_common::Data> *reader,
+    grpc::ServerReader<::common::Data> *reader,
     wire::EtcdRecoverResponse *response)
 {
     const auto take = [&](const QByteArray &snapshot) {
@@ -173,7 +172,7 @@ grpc::Status MachineService::EtcdRecover(Context context,
         return toStatus(isReady.error());
     }
     QByteArray snapshot;
-    castello_lab_common::Data piece;
+    ::common::Data piece;
     while (reader->Read(&piece)) {
         snapshot += QByteArrayView(piece.bytes().data(), qsizetype(piece.bytes().size()));
     }
@@ -191,9 +190,8 @@ grpc::Status MachineService::EtcdRemoveMemberByID(Context context,
     return reply(answer, [&] { response->add_messages(); });
 }
 
-grpc::Status MachineService::EtcdSnapshot(Context context,
-    const wire::EtcdSnapshotRequest *,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
+grpc::Status MachineService::EtcdSnapshot(
+    Context context, const wire::EtcdSnapshotRequest *, grpc::ServerWriter<::common::Data> *writer)
 {
     const auto answer = m_access.call(*context,
         MachineMethod::EtcdSnapshot,
@@ -227,7 +225,7 @@ grpc::Status MachineService::Hostname(
 }
 
 grpc::Status MachineService::Kubeconfig(
-    Context context, const Empty *, grpc::ServerWriter<castello_lab_common::Data> *writer)
+    Context context, const Empty *, grpc::ServerWriter<::common::Data> *writer)
 {
     const auto answer = m_access.call(*context,
         MachineMethod::Kubeconfig,
@@ -238,9 +236,8 @@ grpc::Status MachineService::Kubeconfig(
         writer);
 }
 
-grpc::Status MachineService::Read(Context context,
-    const wire::ReadRequest *request,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
+grpc::Status MachineService::Read(
+    Context context, const wire::ReadRequest *request, grpc::ServerWriter<::common::Data> *writer)
 {
     const auto answer = m_access.call(
         *context, MachineMethod::Read, [&](GuestPark &, const TalosMachine &machine) {

@@ -7,7 +7,7 @@
 namespace castello::lab {
 
 /// machine.MachineService of one machine.
-class MachineService final : public castello_lab_machine::MachineService::Service
+class MachineService final : public ::machine::MachineService::Service
 {
 public:
     explicit MachineService(TalosAccess &access)
@@ -15,87 +15,82 @@ public:
     { }
 
     using Context = grpc::ServerContext *;
-    using Empty = castello_lab_common::Empty;
+    using Empty = ::common::Empty;
 
     grpc::Status ApplyConfiguration(Context context,
-        const castello_lab_machine::ApplyConfigurationRequest *request,
-        castello_lab_machine::ApplyConfigurationResponse *response) override;
+        const ::machine::ApplyConfigurationRequest *request,
+        ::machine::ApplyConfigurationResponse *response) override;
     grpc::Status Bootstrap(Context context,
-        const castello_lab_machine::BootstrapRequest *request,
-        castello_lab_machine::BootstrapResponse *response) override;
+        const ::machine::BootstrapRequest *request,
+        ::machine::BootstrapResponse *response) override;
     grpc::Status Containers(Context context,
-        const castello_lab_machine::ContainersRequest *request,
-        castello_lab_machine::ContainersResponse *response) override;
+        const ::machine::ContainersRequest *request,
+        ::machine::ContainersResponse *response) override;
     grpc::Status Copy(Context context,
-        const castello_lab_machine::CopyRequest *request,
-        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
+        const ::machine::CopyRequest *request,
+        grpc::ServerWriter<::common::Data> *writer) override;
     grpc::Status Dmesg(Context context,
-        const castello_lab_machine::DmesgRequest *request,
-        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
+        const ::machine::DmesgRequest *request,
+        grpc::ServerWriter<::common::Data> *writer) override;
     grpc::Status EtcdForfeitLeadership(Context context,
-        const castello_lab_machine::EtcdForfeitLeadershipRequest *request,
-        castello_lab_machine::EtcdForfeitLeadershipResponse *response) override;
+        const ::machine::EtcdForfeitLeadershipRequest *request,
+        ::machine::EtcdForfeitLeadershipResponse *response) override;
     grpc::Status EtcdLeaveCluster(Context context,
-        const castello_lab_machine::EtcdLeaveClusterRequest *request,
-        castello_lab_machine::EtcdLeaveClusterResponse *response) override;
+        const ::machine::EtcdLeaveClusterRequest *request,
+        ::machine::EtcdLeaveClusterResponse *response) override;
     grpc::Status EtcdMemberList(Context context,
-        const castello_lab_machine::EtcdMemberListRequest *request,
-        castello_lab_machine::EtcdMemberListResponse *response) override;
+        const ::machine::EtcdMemberListRequest *request,
+        ::machine::EtcdMemberListResponse *response) override;
     grpc::Status EtcdRecover(Context context,
-        grpc::ServerReader<castello_lab_common::Data> *reader,
-        castello_lab_machine::EtcdRecoverResponse *response) override;
+        grpc::ServerReader<::common::Data> *reader,
+        ::machine::EtcdRecoverResponse *response) override;
     grpc::Status EtcdRemoveMemberByID(Context context,
-        const castello_lab_machine::EtcdRemoveMemberByIDRequest *request,
-        castello_lab_machine::EtcdRemoveMemberByIDResponse *response) override;
+        const ::machine::EtcdRemoveMemberByIDRequest *request,
+        ::machine::EtcdRemoveMemberByIDResponse *response) override;
     grpc::Status EtcdSnapshot(Context context,
-        const castello_lab_machine::EtcdSnapshotRequest *request,
-        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
-    grpc::Status EtcdStatus(Context context,
-        const Empty *request,
-        castello_lab_machine::EtcdStatusResponse *response) override;
+        const ::machine::EtcdSnapshotRequest *request,
+        grpc::ServerWriter<::common::Data> *writer) override;
+    grpc::Status EtcdStatus(
+        Context context, const Empty *request, ::machine::EtcdStatusResponse *response) override;
     grpc::Status Events(Context context,
-        const castello_lab_machine::EventsRequest *request,
-        grpc::ServerWriter<castello_lab_machine::Event> *writer) override;
-    grpc::Status Hostname(Context context,
-        const Empty *request,
-        castello_lab_machine::HostnameResponse *response) override;
-    grpc::Status Kubeconfig(Context context,
-        const Empty *request,
-        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
+        const ::machine::EventsRequest *request,
+        grpc::ServerWriter<::machine::Event> *writer) override;
+    grpc::Status Hostname(
+        Context context, const Empty *request, ::machine::HostnameResponse *response) override;
+    grpc::Status Kubeconfig(
+        Context context, const Empty *request, grpc::ServerWriter<::common::Data> *writer) override;
     grpc::Status Read(Context context,
-        const castello_lab_machine::ReadRequest *request,
-        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
+        const ::machine::ReadRequest *request,
+        grpc::ServerWriter<::common::Data> *writer) override;
     grpc::Status List(Context context,
-        const castello_lab_machine::ListRequest *request,
-        grpc::ServerWriter<castello_lab_machine::FileInfo> *writer) override;
+        const ::machine::ListRequest *request,
+        grpc::ServerWriter<::machine::FileInfo> *writer) override;
     grpc::Status Logs(Context context,
-        const castello_lab_machine::LogsRequest *request,
-        grpc::ServerWriter<castello_lab_common::Data> *writer) override;
+        const ::machine::LogsRequest *request,
+        grpc::ServerWriter<::common::Data> *writer) override;
     grpc::Status Reset(Context context,
-        const castello_lab_machine::ResetRequest *request,
-        castello_lab_machine::ResetResponse *response) override;
-    grpc::Status ServiceList(Context context,
-        const Empty *request,
-        castello_lab_machine::ServiceListResponse *response) override;
-    grpc::Status Version(Context context,
-        const Empty *request,
-        castello_lab_machine::VersionResponse *response) override;
+        const ::machine::ResetRequest *request,
+        ::machine::ResetResponse *response) override;
+    grpc::Status ServiceList(
+        Context context, const Empty *request, ::machine::ServiceListResponse *response) override;
+    grpc::Status Version(
+        Context context, const Empty *request, ::machine::VersionResponse *response) override;
     grpc::Status ImagePull(Context context,
-        const castello_lab_machine::ImagePullRequest *request,
-        castello_lab_machine::Acknowledgements *response) override;
+        const ::machine::ImagePullRequest *request,
+        ::machine::Acknowledgements *response) override;
     grpc::Status Reboot(Context context,
-        const castello_lab_machine::RebootRequest *request,
-        castello_lab_machine::Acknowledgements *response) override;
+        const ::machine::RebootRequest *request,
+        ::machine::Acknowledgements *response) override;
     grpc::Status Upgrade(Context context,
-        const castello_lab_machine::UpgradeRequest *request,
-        castello_lab_machine::Acknowledgements *response) override;
+        const ::machine::UpgradeRequest *request,
+        ::machine::Acknowledgements *response) override;
 
 private:
     /// Of a machine that goes down meanwhile only the first part arrives.
     grpc::Status stream(Context context,
         MachineMethod method,
         const CallResult<QByteArray> &bytes,
-        grpc::ServerWriter<castello_lab_common::Data> *writer);
+        grpc::ServerWriter<::common::Data> *writer);
 
     TalosAccess &m_access;
 };

@@ -11,7 +11,7 @@ namespace castello::lab {
 
 using namespace Qt::StringLiterals;
 
-namespace wire = castello_lab_machine;
+namespace wire = ::machine;
 
 namespace {
 
@@ -48,9 +48,9 @@ grpc::Status followLog(TalosAccess &access,
     }
 }
 
-bool writeData(grpc::ServerWriter<castello_lab_common::Data> *writer, QByteArrayView bytes)
+bool writeData(grpc::ServerWriter<::common::Data> *writer, QByteArrayView bytes)
 {
-    castello_lab_common::Data data;
+    ::common::Data data;
     data.set_bytes(bytes.data(), size_t(bytes.size()));
     return writer->Write(data);
 }
@@ -90,9 +90,8 @@ grpc::Status MachineService::Containers(
     });
 }
 
-grpc::Status MachineService::Logs(Context context,
-    const wire::LogsRequest *request,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
+grpc::Status MachineService::Logs(
+    Context context, const wire::LogsRequest *request, grpc::ServerWriter<::common::Data> *writer)
 {
     const auto log = [id = QString::fromStdString(request->id())](GuestPark &park,
                          const TalosMachine &machine) { return machineLog(park, machine, id); };
@@ -110,9 +109,8 @@ grpc::Status MachineService::Logs(Context context,
         });
 }
 
-grpc::Status MachineService::Dmesg(Context context,
-    const wire::DmesgRequest *request,
-    grpc::ServerWriter<castello_lab_common::Data> *writer)
+grpc::Status MachineService::Dmesg(
+    Context context, const wire::DmesgRequest *request, grpc::ServerWriter<::common::Data> *writer)
 {
     const auto log = [](GuestPark &, const TalosMachine &machine) {
         return CallResult<GuestLog>(kernelLog(machine));

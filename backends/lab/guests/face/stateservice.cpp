@@ -7,7 +7,7 @@
 
 namespace castello::lab {
 
-namespace resourcewire = castello_lab_cosi::resource;
+namespace resourcewire = ::cosi::resource;
 
 namespace {
 

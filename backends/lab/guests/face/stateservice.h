@@ -7,7 +7,7 @@
 namespace castello::lab {
 
 /// cosi.resource.State of one machine, read only.
-class StateService final : public castello_lab_cosi::resource::State::Service
+class StateService final : public ::cosi::resource::State::Service
 {
 public:
     explicit StateService(TalosAccess &access)
@@ -15,11 +15,11 @@ public:
     { }
 
     grpc::Status Get(grpc::ServerContext *context,
-        const castello_lab_cosi::resource::GetRequest *request,
-        castello_lab_cosi::resource::GetResponse *response) override;
+        const ::cosi::resource::GetRequest *request,
+        ::cosi::resource::GetResponse *response) override;
     grpc::Status List(grpc::ServerContext *context,
-        const castello_lab_cosi::resource::ListRequest *request,
-        grpc::ServerWriter<castello_lab_cosi::resource::ListResponse> *writer) override;
+        const ::cosi::resource::ListRequest *request,
+        grpc::ServerWriter<::cosi::resource::ListResponse> *writer) override;
 
 private:
     TalosAccess &m_access;

@@ -6,9 +6,8 @@
 
 namespace castello::lab {
 
-grpc::Status StorageService::Disks(grpc::ServerContext *context,
-    const castello_lab_common::Empty *,
-    storage::DisksResponse *response)
+grpc::Status StorageService::Disks(
+    grpc::ServerContext *context, const ::common::Empty *, storage::DisksResponse *response)
 {
     const auto disks = m_access.call(*context,
         MachineMethod::ReadResource,

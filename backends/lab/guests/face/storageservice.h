@@ -16,7 +16,7 @@ public:
     { }
 
     grpc::Status Disks(grpc::ServerContext *context,
-        const castello_lab_common::Empty *request,
+        const ::common::Empty *request,
         storage::DisksResponse *response) override;
 
 private:

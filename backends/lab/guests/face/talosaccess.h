@@ -3,9 +3,11 @@
 #pragma once
 
 #include "backends/lab/guests/face/callqueue.h"
-#include "backends/lab/guests/face/talosproto.h"
 #include "backends/lab/guests/guestpark.h"
 #include "backends/lab/guests/machinecalls.h"
+#include "machine.grpc.pb.h"
+#include "state.grpc.pb.h"
+#include "storage.grpc.pb.h"
 
 #include <concepts>
 

@@ -6,6 +6,8 @@
 
 #include <QCoreApplication>
 
+#include <grpcpp/grpcpp.h>
+
 namespace castello::lab {
 
 using namespace std::chrono_literals;

@@ -7,7 +7,7 @@
 
 namespace castello::lab {
 
-namespace wire = castello_lab_machine;
+namespace wire = ::machine;
 
 grpc::Status MachineService::ImagePull(
     Context context, const wire::ImagePullRequest *request, wire::Acknowledgements *response)

@@ -7,7 +7,7 @@
 namespace castello::lab {
 
 /// machine.ImageService of one machine.
-class ImageService final : public castello_lab_machine::ImageService::Service
+class ImageService final : public ::machine::ImageService::Service
 {
 public:
     explicit ImageService(TalosAccess &access)
@@ -15,15 +15,15 @@ public:
     { }
 
     grpc::Status Pull(grpc::ServerContext *context,
-        const castello_lab_machine::PullRequest *request,
-        grpc::ServerWriter<castello_lab_machine::PullResponse> *writer) override;
+        const ::machine::PullRequest *request,
+        grpc::ServerWriter<::machine::PullResponse> *writer) override;
 
 private:
     TalosAccess &m_access;
 };
 
 /// machine.LifecycleService of one machine.
-class LifecycleService final : public castello_lab_machine::LifecycleService::Service
+class LifecycleService final : public ::machine::LifecycleService::Service
 {
 public:
     explicit LifecycleService(TalosAccess &access)
@@ -31,8 +31,8 @@ public:
     { }
 
     grpc::Status Upgrade(grpc::ServerContext *context,
-        const castello_lab_machine::InstallRequest *request,
-        grpc::ServerWriter<castello_lab_machine::InstallResponse> *writer) override;
+        const ::machine::InstallRequest *request,
+        grpc::ServerWriter<::machine::InstallResponse> *writer) override;
 
 private:
     TalosAccess &m_access;

@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/guests/face/guestface.h"
-#include "backends/lab/guests/face/talosproto.h"
+#include "machine.grpc.pb.h"
 #include "pkisecrets.h"
 #include "tests/support/timeouts.h"
 
 #include <QTest>
+
+#include <grpcpp/grpcpp.h>
 
 #include <atomic>
 #include <thread>
@@ -47,12 +49,12 @@ void TestTalosServer::goesDownUnderWaitingCallers()
     std::vector<std::jthread> callers;
     for (int i = 0; i < 3; ++i) {
         callers.emplace_back([&] {
-            const auto stub = castello_lab_machine::MachineService::NewStub(
-                grpc::CreateChannel(target, credentials));
+            const auto stub
+                = ::machine::MachineService::NewStub(grpc::CreateChannel(target, credentials));
             while (true) {
                 grpc::ClientContext context;
-                castello_lab_machine::VersionResponse response;
-                if (!stub->Version(&context, castello_lab_common::Empty(), &response).ok()) {
+                ::machine::VersionResponse response;
+                if (!stub->Version(&context, ::common::Empty(), &response).ok()) {
                     break;
                 }
                 ++answered;

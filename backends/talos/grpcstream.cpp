@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/talos/grpcstream.h"
+
+#include <grpc/support/log.h>
+#include <grpcpp/generic/generic_stub.h>
+#include <grpcpp/grpcpp.h>
+#include <grpcpp/security/tls_credentials_options.h>
+
+#include <mutex>
+
+namespace castello {
+
+namespace {
+
+constexpr std::size_t kLargestBatch = 1 << 20;
+
+void initializeGrpc()
+{
+    static std::once_flag once;
+    std::call_once(once, [] {
+        grpc_init(); // never shut down: each call would otherwise start and stop its threads
+#if GRPC_CPP_VERSION_MAJOR == 1 && GRPC_CPP_VERSION_MINOR >= 65
+        qputenv("GRPC_VERBOSITY", "NONE");
+#else
+        gpr_set_log_function([](gpr_log_func_args *) { }); // it prints each failed handshake
+#endif
+    });
+}
+
+std::shared_ptr<grpc::ChannelCredentials> credentialsFor(const TalosEntry &entry)
+{
+    if (const auto *access = std::get_if<TalosAccess>(&entry)) {
+        const QByteArrayView key = access->client.key.reveal();
+        return grpc::SslCredentials({access->ca.toStdString(),
+            {key.data(), std::size_t(key.size())},
+            access->client.certificate.toStdString()});
+    }
+    grpc::experimental::TlsChannelCredentialsOptions options;
+    options.set_verify_server_certs(false); // see TalosMaintenance
+    options.set_check_call_host(false);
+    options.set_certificate_verifier(
+        std::make_shared<grpc::experimental::NoOpCertificateVerifier>());
+    return grpc::experimental::TlsCredentials(options);
+}
+
+std::shared_ptr<grpc::Channel> openChannel(const TalosEntry &entry, const SocketAddress &server)
+{
+    grpc::ChannelArguments arguments;
+    arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0); // a change is sent once
+    arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
+    arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1); // no shared connection or backoff
+    arguments.SetInt(GRPC_ARG_ENABLE_CHANNELZ, 0);
+    arguments.SetInt(GRPC_ARG_SERVICE_CONFIG_DISABLE_RESOLUTION, 1);
+    // A fixed window: grpc++ would otherwise buffer more the faster the server sends.
+    arguments.SetInt(GRPC_ARG_HTTP2_BDP_PROBE, 0);
+    arguments.SetInt(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, int(kLargestBatch));
+    const QString host = server.host.contains(u':') ? u'[' + server.host + u']' : server.host;
+    const QString target = QStringLiteral("dns:///%1:%2").arg(host).arg(server.port);
+    return grpc::CreateCustomChannel(target.toStdString(), credentialsFor(entry), arguments);
+}
+
+} // namespace
+
+struct GrpcStream::Private
+{
+    /// Waits for the one operation that is pending. True if it succeeded.
+    bool wait()
+    {
+        void *tag = nullptr;
+        bool hasSucceeded = false;
+        return queue.Next(&tag, &hasSucceeded) && hasSucceeded;
+    }
+
+    grpc::CompletionQueue queue;
+    std::shared_ptr<grpc::Channel> channel;
+    grpc::ClientContext context;
+    std::unique_ptr<grpc::GenericClientAsyncReaderWriter> call;
+    grpc::ByteBuffer incoming;
+    bool isReadPending = false;
+    bool hasReadAll = false;
+};
+
+GrpcStream::GrpcStream()
+{
+    initializeGrpc();
+    d = std::make_unique<Private>();
+}
+
+GrpcStream::~GrpcStream() = default;
+
+bool GrpcStream::start(
+    const TalosEntry &entry, const SocketAddress &server, const std::string &method)
+{
+    d->channel = openChannel(entry, server);
+    d->call = grpc::GenericStub(d->channel).PrepareCall(&d->context, method, &d->queue);
+    d->call->StartCall(this);
+    return d->wait();
+}
+
+bool GrpcStream::write(const std::string &message)
+{
+    const grpc::Slice slice(message);
+    d->call->Write(grpc::ByteBuffer(&slice, 1), this);
+    return d->wait();
+}
+
+void GrpcStream::endWriting()
+{
+    d->call->WritesDone(this);
+    d->wait();
+}
+
+std::vector<std::string> GrpcStream::read()
+{
+    std::vector<std::string> batch;
+    for (std::size_t bytes = 0; !d->hasReadAll && bytes < kLargestBatch;) {
+        if (!std::exchange(d->isReadPending, true)) {
+            d->call->Read(&d->incoming, this);
+        }
+        void *tag = nullptr;
+        bool hasMessage = false;
+        const gpr_timespec deadline = batch.empty() ? gpr_inf_future(GPR_CLOCK_MONOTONIC)
+                                                    : gpr_inf_past(GPR_CLOCK_MONOTONIC);
+        if (d->queue.AsyncNext(&tag, &hasMessage, deadline) == grpc::CompletionQueue::TIMEOUT) {
+            break;
+        }
+        d->isReadPending = false;
+        d->hasReadAll = !hasMessage;
+        if (hasMessage) {
+            grpc::Slice slice;
+            (void)d->incoming.DumpToSingleSlice(&slice);
+            batch.emplace_back(slice.begin(), slice.end());
+            bytes += slice.size() + sizeof(std::string);
+        }
+    }
+    return batch;
+}
+
+GrpcStream::End GrpcStream::finish()
+{
+    if (d->isReadPending) {
+        d->wait();
+    }
+    grpc::Status status;
+    d->call->Finish(&status, this);
+    d->wait();
+    // grpc++ reports a broken connection as Unavailable, which a server can also answer.
+    return {GrpcStatus(int(status.error_code())),
+        QString::fromStdString(status.error_message()),
+        status.error_code() == grpc::UNAVAILABLE
+            && d->channel->GetState(false) != GRPC_CHANNEL_READY};
+}
+
+void GrpcStream::cancel()
+{
+    d->context.TryCancel();
+}
+
+} // namespace castello
