@@ -22,6 +22,7 @@ struct Workspace
     Selection selection;
     LiveState live;
     RunController run {&session, &live};
+    SiteAccess &access = run.access();
     CastleMonitor monitor {&run, &live, &selection};
 
     /// What is wrong in the text, and what stood in the way of the last plan.

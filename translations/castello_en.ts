@@ -599,10 +599,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not monitored during a run.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 (lab time)</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1107,10 +1103,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The log of its previous run (“castello logs --previous”) says why; fix its settings or its image.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The pod waits for a volume that nobody provides.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1139,10 +1131,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Register the key that “castello deploy-key” prints at the repository, then deploy.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The cluster does not reach the Git repository or its branch.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1155,19 +1143,27 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Fix the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>What Flux applied did not become ready in time.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Fix the workload that the message names, then run “castello flux reconcile”.</source>
+        <source>Pods cannot be evicted: it would violate a PodDisruptionBudget.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Pods cannot be evicted: it would violate a PodDisruptionBudget.</source>
+        <source>Fix its settings or its image. The log of its previous run says why it exits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Register the cluster&apos;s deploy key at the repository, then deploy. This command prints the key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix the file that the message names, or revert the last commit. This command checks the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix the workload that the message names, then reconcile</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1412,6 +1408,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>The lab plays no drills in a cloud.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait for the run to end</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2634,10 +2634,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a new one, so no VM that lives is the castle&apos;s; see “castello adopt”, or where Castello made them, set the id from their notes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the image has %1, which a castle has for Longhorn; set the version that runs</source>
         <translation type="unfinished"></translation>
     </message>
@@ -2850,10 +2846,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>without them a deploy makes another cluster; bring them along with “castello secrets import”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>is a template whose line %1, {{ %2 }}, is not worked out; import what “topf render” writes</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3030,6 +3022,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>the machines of a network share this value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>without them a deploy makes another cluster; bring them along with the command “secrets import”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a new one, so no VM that lives is the castle&apos;s; see the command “adopt”, or where Castello made them, set the id from their notes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4400,10 +4400,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Who has these keys can take the cluster over; nothing protects them outside of this window. The encrypted files that “castello generate” writes are safe to keep.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Go ahead</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4421,6 +4417,10 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>%1 cannot be written: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Who has these keys can take the cluster over; nothing protects them outside of this window. The encrypted files that the generate command writes are safe to keep.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5293,31 +5293,12 @@ Click to add it, or drag it onto the canvas.</source>
 </context>
 <context>
     <name>castello::RunController</name>
-    <message>
-        <source>This castle is a sample or was never saved. Save it as your own castle: that gives it an identity of its own.</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message numerus="yes">
         <source>%n problem(s) block this castle; nothing was done. See Problems.</source>
         <translation>
             <numerusform>%n problem blocks this castle; nothing was done. See Problems.</numerusform>
             <numerusform>%n problems block this castle; nothing was done. See Problems.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>The castle has %n error(s); fix them first, see Problems.</source>
-        <translation>
-            <numerusform>The castle has %n error; fix them first, see Problems.</numerusform>
-            <numerusform>The castle has %n errors; fix them first, see Problems.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
-        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -5424,6 +5405,18 @@ After: %2</source>
     </message>
     <message>
         <source>Save the &amp;kubeconfig…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;Events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cop&amp;y the command</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5779,13 +5772,31 @@ After: %2</source>
     </message>
 </context>
 <context>
-    <name>castello::SnapshotCommand</name>
+    <name>castello::SiteAccess</name>
     <message>
-        <source>Back up &amp;etcd</source>
+        <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, restore it with “castello recover” on the command line</source>
+        <source>This castle is a sample or was never saved. Save it as your own castle: that gives it an identity of its own.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n error(s); fix them first, see Problems.</source>
+        <translation>
+            <numerusform>The castle has %n error; fix them first, see Problems.</numerusform>
+            <numerusform>The castle has %n errors; fix them first, see Problems.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::SnapshotCommand</name>
+    <message>
+        <source>Back up &amp;etcd</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5807,6 +5818,10 @@ After: %2</source>
     <message>
         <source>etcd snapshot saved to %1 (%2).</source>
         <comment>file, size</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, restore it with the recover command</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5862,10 +5877,6 @@ After: %2</source>
         </translation>
     </message>
     <message>
-        <source>refreshing…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>planning…</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5915,6 +5926,10 @@ After: %2</source>
             <numerusform>%n needs attention</numerusform>
             <numerusform>%n need attention</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>refreshing…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -6603,10 +6618,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6646,10 +6657,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6667,10 +6674,6 @@ After: %2</source>
     </message>
     <message>
         <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7549,10 +7552,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>VM %1 (%2) cannot be adopted: %3</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7571,10 +7570,6 @@ After: %2</source>
     <message>
         <source>none</source>
         <comment>a disk</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>VM %1 is not surely %2 although it was told so; see “castello status”</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7624,10 +7619,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no control plane could give a snapshot of etcd; “castello status” shows how they are. If more than half of them are lost for good, “castello recover” is for that</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 is being written by somebody else; wait until that is over</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7637,14 +7628,6 @@ After: %2</source>
     </message>
     <message>
         <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7685,10 +7668,6 @@ After: %2</source>
     </message>
     <message>
         <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7812,10 +7791,6 @@ After: %2</source>
     </message>
     <message>
         <source>this computer does not know the server of %1, and Flux must be told whom to trust; connect to it once with ssh, compare the fingerprint, and try again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2; take that file from Git, or make a new identity with “castello identity cluster”</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7949,19 +7924,11 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>a majority of etcd&apos;s members; %1 has its data</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>%1 to say whether it has etcd data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8001,10 +7968,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux&apos;s Git source is suspended; “castello flux resume” resumes it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8030,10 +7993,6 @@ After: %2</source>
     </message>
     <message>
         <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 needs %2, which is suspended; “castello flux resume” resumes it</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10166,10 +10125,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 has no workloads repository; set versions.flux and gitops.workloads.remote</source>
         <translation type="unfinished"></translation>
     </message>
@@ -10334,10 +10289,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the plan cannot be written to %1 (%2); choose another place</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -10954,10 +10905,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>in use by this castle</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11333,14 +11280,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>this computer must reach it; or name your own as sources.imageFactory, or bring the image as a file: “castello images add FILE”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Flux met an encrypted file, and its Kustomization has no spec.decryption; “castello identity cluster FILE” says how the castle&apos;s get one. Give your own the provider sops and the Secret sops-age</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11418,10 +11357,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>  sending %1 as %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Fetch exactly that, then name it: castello images add FILE IMAGE</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11717,10 +11652,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the workloads repository is empty; deploy first, or name the folder that “castello generate” writes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Nothing found.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11804,10 +11735,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Flux deletes the claims of your own apps, with their data, when their lines go from Git</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Give the Kustomization apps in %1 the patches that “castello generate” writes.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11938,15 +11865,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Resume it: “castello flux resume”, or in the Run menu.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Flux cannot reconcile it.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Fix what the message names, then run “castello flux reconcile”.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12224,10 +12143,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>“castello top” shows which pods take it; limit them, or give the group more memory.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The kubelet evicts pods, and no new ones are scheduled there.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12292,10 +12207,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Bring the control planes back; only if they are lost for good, run “castello recover”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>etcd has no quorum.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12345,10 +12256,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The system disk is full of images, logs or files of pods.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“castello top” shows which pods fill it; or raise systemDisk of its group and deploy.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12487,10 +12394,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No machine, workload or pod is called “%1”; “castello health FILE --all” lists what there is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 has no VM that is surely ours and as the castle places it; look at the plan, and deploy first</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12555,10 +12458,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is no Kubernetes node; “castello health” says why</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Cordon %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12599,10 +12498,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 cannot be evicted yet: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the cluster has changed since you were asked, and nothing was done; ask again to see what would happen now</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12667,10 +12562,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>warning: %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Nothing called “%1” was measured; “castello top FILE --all” lists what is</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12766,10 +12657,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Somebody scaled it to 0.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Scale it up again: “castello scale”.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13018,10 +12905,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the lab&apos;s stand-in for %1 gets: %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: in the window&apos;s Settings, or with --keys file:PATH</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13161,10 +13044,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 came back with Talos %3 after %2 was installed, so the upgrade stops. See why with “castello logs FILE %1”. Then write Talos %3 and Kubernetes %4 as the castle&apos;s versions and deploy, which ends this upgrade; raise them again to try once more</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1: Kubernetes 1.%2 no longer serves %3 as %4</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13210,10 +13089,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the rollout of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the upgrade has waited in vain for %1, and changes nothing more; see “castello health FILE”, then deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13264,19 +13139,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Stopped. Steps done: %1; remaining: %2. Run the same command again to resume.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Not finished. Steps done: %1; remaining: %2. Fix the cause and run the same command again to resume.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Done: all machines are ready (%1). “castello kubeconfig FILE” prints what kubectl needs.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13301,10 +13168,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>etcd lost on every control plane, and recovered from a snapshot</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Recovery: as “castello recover” does it, %1 after the loss. A real one loses what happened since the last snapshot.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13334,10 +13197,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>No volume is backed up, and a destroy is refused.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Run “castello upkeep”, which says what fails; cron can do so while no window is open.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13454,10 +13313,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>This is no schedule; write minute, hour, day, month and weekday as numbers, like “0 3 * * *”</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has a new volume, and its backup was not restored. “castello restore FILE %1 %2” brings that back; to keep the new one, take the claim out of %3</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13654,20 +13509,12 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>%1 is not bound to the restored volume: a pod that has it does not end. See to that, and restore again</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>these pods do not end: %1. If their machine is dead, mark it with “castello out-of-service”</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message numerus="yes">
         <source>%n pod(s) with volumes to end</source>
         <translation>
             <numerusform>%n pod with volumes to end</numerusform>
             <numerusform>%n pods with volumes to end</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Longhorn takes no snapshot of it; “castello health” may say why</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>the snapshot of %1</source>
@@ -13832,10 +13679,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is drained, and Longhorn can neither back up nor restore while it is; “castello uncordon FILE %1” ends that</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the volume %1 was made without its data, perhaps from Git. Take it out of Git, delete it, and deploy again. Meanwhile its label %2 keeps the schedule from pushing out the good backups</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13853,14 +13696,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>This is an address of the castle itself, whose backups would be destroyed with it; name a server outside</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is destroyed; “castello plan” shows the backups that the next deploy restores</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 has no such backup; “castello backups FILE” lists those that it has, to be named by their name or day (YYYY-MM-DD)</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14217,14 +14052,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1. On top comes %2, whose price Castello does not know</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the same bucket: “castello move” brings the data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“castello move” brings the data, if %1 is reached from the internet</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14639,10 +14466,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; get access with “castello kubeconfig FILE”, install yours, then deploy again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>take the line away, so that it is copied where it must be, or move the template&apos;s disk to a storage that has linked clones</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14692,10 +14515,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the same replicas; without a move, the volumes there begin empty</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; “castello move” brings the data here</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14755,10 +14574,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The applications of %1 may be away. To give up the move, “castello deploy FILE” lets them run again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 leads out of %2, directly or through a symbolic link, so Castello does not use it. Keep the file in that folder. If you did not write this castle, do not trust it</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14791,15 +14606,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Check that the backup target has free space, then run “castello backup FILE”.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The PVC has a backup, but no entry in the list of volumes.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Run “castello upkeep FILE”, or deploy.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14808,10 +14615,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The HA manager could not start the VM and no longer tries.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>“castello events FILE” shows why the start failed. Fix that, set the VM&apos;s HA state to disabled, and deploy.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14835,15 +14638,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>it carries our tag, but its description lacks our line; “castello adopt” writes it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>No changes to the cluster; a deploy would only update the list of volumes.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the data of %1 is only on %2, for which no VM was found. If that VM is lost, restore the volume with “castello restore FILE %1” or delete its PVC</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -14943,10 +14738,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the secrets in %1 may belong to another castle, so they are not encrypted for the operators of this one. If they are this castle&apos;s, run “castello status FILE” while its cluster runs, or change the recipients with sops. If you did not write this castle, do not trust it</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Too few control planes are running.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14987,10 +14778,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>every control plane is lost, but %1 still belongs to the old cluster and may hold its data. This computer has no etcd snapshot of that cluster. If you have one, run “castello recover FILE --from SNAPSHOT”. Otherwise copy the data that you need from the workers&apos; disks, then destroy the castle and deploy it again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 to report whether it belongs to an earlier cluster</source>
         <translation type="unfinished"></translation>
     </message>
@@ -15016,10 +14803,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Longhorn to remove %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Longhorn did not rebuild the replicas of %1 on other machines in time, so %2 was not stopped. Check “castello health FILE”, make sure that the other machines are uncordoned and have free space, and deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -15055,19 +14838,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the backup target has backups of PVCs that are not in %1, and that start empty: %2. “castello backups FILE” lists them, and “castello restore FILE PVC BACKUP” restores one</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 is not a PVC with a Longhorn volume. Name one of these: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>%1 has no backup target. Set components.backups.target and deploy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the Kubernetes API of %1 does not answer, so no backup was made. “castello health FILE” shows why</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -15574,7 +15349,375 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>Check that the backup target has free space, then start a backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy, or update the list without a deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume Flux</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix what the message names, then reconcile</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix the cause, set the VM&apos;s HA state to disabled, and deploy. The events show why the start failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Limit the pods that use the most memory, or give the group more. This command lists them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring the control planes back. Recover etcd only if they are lost for good</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raise systemDisk of its group and deploy, or find the pods that fill the disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the maintenance tasks, which report what fails. cron can run them while no window is open</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Scale it up again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machine, workload or pod is called “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>List the names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is bootstrapped. If the other control planes still exist, start them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If they are lost for good, recover etcd from that data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has the castle&apos;s ownership tag, but its description lacks the ownership line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has the SMBIOS UUID of one of the castle&apos;s machines, but no ownership tag or line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its ownership tag was removed. To keep the VM for yourself, also remove the ownership line from its description</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If it is a machine of this castle, adopt it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the data of %1 is only on %2, for which no VM was found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If that VM is lost, delete the PVC or restore it from a backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 came back with Talos %3 after %2 was installed, so the upgrade stops. Write Talos %3 and Kubernetes %4 as the castle&apos;s versions and deploy, which ends this upgrade; raise them again to try once more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machine&apos;s log shows why it rolled back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the same bucket: the command “move” brings the data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the command “move” brings the data, if %1 is reached from the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a new volume, and its backup was not restored. To keep the new volume, remove the PVC from %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To get the old data back, restore the backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>A comma or the closing “%1” of this bracket is missing before line %2, column %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane could give a snapshot of etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If more than half of them are lost for good, recover etcd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For a new, empty cluster, destroy the castle and deploy it again. To restore the snapshot, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every control plane is lost, but %1 still belongs to the old cluster and may hold its data. This computer has no etcd snapshot of that cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a snapshot, copy the data that you need from the workers&apos; disks, then destroy the castle and deploy it again. If you have one, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a recovery of etcd was begun and is not finished</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finish it before you deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux&apos;s Git source is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux met an encrypted file, and its Kustomization has no spec.decryption</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give your own Kustomizations the provider sops and the Secret sops-age. For those of the castle, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs %2, which is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install yours, then deploy again. To get access, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete that VM first; to find it, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>another VM bears the identity of %1 as well</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 was marked as %2, but is not recognised as that machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see why, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kubernetes API of %1 does not answer, so no backup was made</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a Kubernetes node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd has its majority, so nothing is to be recovered and nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To remove dead members and create the missing machines, deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no control plane is there that etcd could be recovered on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the machines with a deploy, then recover again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is destroyed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see the backups that the next deploy restores, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no such backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the name or the day (YYYY-MM-DD) of a backup. To list them, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer must reach it; or name your own as sources.imageFactory, or upload the image from a file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take that file from Git, or create a new identity</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the secrets in %1 may belong to another castle, so they are not encrypted for the operators of this one. If you did not write this castle, do not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If they are this castle&apos;s, change the recipients with sops, or run this while the cluster is up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade timed out waiting for %1, and changes nothing more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix the cause and deploy again. To find it, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the upgrade goes on only in a healthy cluster, and timed out waiting for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is drained, and Longhorn can neither back up nor restore while it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uncordon it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; the move command brings the data here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these pods do not end: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If their machine has failed, mark it out of service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn did not rebuild the replicas of %1 on other machines in time, so %2 was not stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make sure that the other machines are uncordoned and have free space, and deploy again. To check them, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn takes no snapshot of it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To list the backups that you can restore, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the backup target has backups of PVCs that are not in %1, and that start empty: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the running lab is from an earlier version; stop it with “castello lab stop”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lab&apos;s stand-in for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To create the missing control planes and wait for the cluster, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd is back.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing called “%1” was measured</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To list what is, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To give up the move and start them again, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The applications of %1 may be down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To get the configuration for kubectl, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: all machines are ready (%1).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the plan %1 cannot be read (%2); the plan command writes it with --out</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see what a deploy does to it, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 is %2 now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download exactly that image, then add it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recovery: as the command “recover” does it, %1 after the loss. A real one loses what happened since the last snapshot.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the Kustomization apps in %1 the patches that the generate command writes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the workloads repository is empty; deploy first, or name the folder that the generate command writes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd and is only switched off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If it can never start again, destroy its VM and recover again. Otherwise start it, so that etcd finds its majority</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -601,10 +601,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Verifica del castello…</translation>
     </message>
     <message>
-        <source>Not monitored during a run.</source>
-        <translation>Non monitorato durante un’esecuzione.</translation>
-    </message>
-    <message>
         <source>Not monitored while the castle has errors.</source>
         <translation>Non monitorato finché il castello contiene errori.</translation>
     </message>
@@ -1113,10 +1109,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Il container termina subito dopo l&apos;avvio.</translation>
     </message>
     <message>
-        <source>The log of its previous run (“castello logs --previous”) says why; fix its settings or its image.</source>
-        <translation>Il log dell&apos;esecuzione precedente (“castello logs --previous”) dice perché; correggi le sue impostazioni o la sua immagine.</translation>
-    </message>
-    <message>
         <source>The pod waits for a volume that nobody provides.</source>
         <translation>Il pod aspetta un volume che nessuno fornisce.</translation>
     </message>
@@ -1145,10 +1137,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Il server Git rifiuta la chiave del cluster, o presenta una host key diversa.</translation>
     </message>
     <message>
-        <source>Register the key that “castello deploy-key” prints at the repository, then deploy.</source>
-        <translation>Registra nel repository la chiave stampata da “castello deploy-key”, poi fai il deploy.</translation>
-    </message>
-    <message>
         <source>The cluster does not reach the Git repository or its branch.</source>
         <translation>Il cluster non raggiunge il repository Git o il suo branch.</translation>
     </message>
@@ -1161,16 +1149,24 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Ciò che è in Git non può essere applicato.</translation>
     </message>
     <message>
-        <source>Fix the file that the message names, or revert the last commit; “castello flux doctor” checks the repository.</source>
-        <translation>Correggi il file indicato nel messaggio, o annulla l&apos;ultimo commit; “castello flux doctor” controlla il repository.</translation>
-    </message>
-    <message>
         <source>What Flux applied did not become ready in time.</source>
         <translation>Ciò che Flux ha applicato non è diventato pronto in tempo.</translation>
     </message>
     <message>
-        <source>Fix the workload that the message names, then run “castello flux reconcile”.</source>
-        <translation>Correggi il workload indicato nel messaggio, poi esegui “castello flux reconcile”.</translation>
+        <source>Fix its settings or its image. The log of its previous run says why it exits</source>
+        <translation>Correggi le sue impostazioni o la sua immagine. Il log dell&apos;esecuzione precedente indica perché termina</translation>
+    </message>
+    <message>
+        <source>Register the cluster&apos;s deploy key at the repository, then deploy. This command prints the key</source>
+        <translation>Registra la deploy key del cluster nel repository, poi esegui il deploy. Questo comando stampa la chiave</translation>
+    </message>
+    <message>
+        <source>Fix the file that the message names, or revert the last commit. This command checks the repository</source>
+        <translation>Correggi il file indicato nel messaggio, oppure annulla l&apos;ultimo commit. Questo comando controlla il repository</translation>
+    </message>
+    <message>
+        <source>Fix the workload that the message names, then reconcile</source>
+        <translation>Correggi il workload indicato nel messaggio, poi riconcilia</translation>
     </message>
 </context>
 <context>
@@ -1415,6 +1411,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>The lab plays no drills in a cloud.</source>
         <translation>Il lab non svolge esercitazioni in un cloud.</translation>
+    </message>
+    <message>
+        <source>Wait for the run to end</source>
+        <translation>Attendi la fine dell&apos;esecuzione</translation>
     </message>
 </context>
 <context>
@@ -2642,10 +2642,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Talos %1 non lo esegue</translation>
     </message>
     <message>
-        <source>a new one, so no VM that lives is the castle&apos;s; see “castello adopt”, or where Castello made them, set the id from their notes</source>
-        <translation>uno nuovo, quindi nessuna VM esistente è del castello; vedi “castello adopt” oppure, se le ha create Castello, imposta l’id scritto nelle loro note</translation>
-    </message>
-    <message>
         <source>the image has %1, which a castle has for Longhorn; set the version that runs</source>
         <translation>l’immagine ha %1, che un castello ha per Longhorn; imposta la versione in uso</translation>
     </message>
@@ -2858,10 +2854,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>può avere estensioni che mancano all’immagine di un castello</translation>
     </message>
     <message>
-        <source>without them a deploy makes another cluster; bring them along with “castello secrets import”</source>
-        <translation>senza di essi un deploy crea un altro cluster; portali con “castello secrets import”</translation>
-    </message>
-    <message>
         <source>is a template whose line %1, {{ %2 }}, is not worked out; import what “topf render” writes</source>
         <translation>è un template la cui riga %1, {{ %2 }}, non viene calcolata; importa ciò che scrive “topf render”</translation>
     </message>
@@ -3035,6 +3027,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>it is not there; bring it back, or take it out of %1</source>
         <translation>non c’è; ripristinalo, o toglilo da %1</translation>
+    </message>
+    <message>
+        <source>without them a deploy makes another cluster; bring them along with the command “secrets import”</source>
+        <translation>senza di essi un deploy crea un altro cluster; importali con il comando “secrets import”</translation>
+    </message>
+    <message>
+        <source>a new one, so no VM that lives is the castle&apos;s; see the command “adopt”, or where Castello made them, set the id from their notes</source>
+        <translation>uno nuovo, quindi nessuna VM esistente appartiene al castello; vedi il comando “adopt” oppure, se le ha create Castello, imposta l&apos;id dalle loro note</translation>
     </message>
 </context>
 <context>
@@ -4406,10 +4406,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Questi sono i segreti reali. Vengono nascosti di nuovo quando si lascia il pannello.</translation>
     </message>
     <message>
-        <source>Who has these keys can take the cluster over; nothing protects them outside of this window. The encrypted files that “castello generate” writes are safe to keep.</source>
-        <translation>Chi ha queste chiavi può prendere il controllo del cluster; fuori da questa finestra nulla le protegge. I file cifrati scritti da “castello generate” si possono conservare senza rischi.</translation>
-    </message>
-    <message>
         <source>&amp;Go ahead</source>
         <translation>&amp;Procedi</translation>
     </message>
@@ -4428,6 +4424,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>%1 cannot be written: %2</source>
         <translation>%1 non si può scrivere: %2</translation>
+    </message>
+    <message>
+        <source>Who has these keys can take the cluster over; nothing protects them outside of this window. The encrypted files that the generate command writes are safe to keep.</source>
+        <translation>Chi ha queste chiavi può prendere il controllo del cluster; fuori da questa finestra nulla le protegge. I file cifrati scritti da “generate” si possono conservare senza rischi.</translation>
     </message>
 </context>
 <context>
@@ -5299,31 +5299,12 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
 </context>
 <context>
     <name>castello::RunController</name>
-    <message>
-        <source>This castle is a sample or was never saved. Save it as your own castle: that gives it an identity of its own.</source>
-        <translation>Questo castello è un esempio o non è mai stato salvato. Salvalo come tuo castello: così avrà una sua identità.</translation>
-    </message>
     <message numerus="yes">
         <source>%n problem(s) block this castle; nothing was done. See Problems.</source>
         <translation>
             <numerusform>%n problema blocca questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
             <numerusform>%n problemi bloccano questo castello; non è stato fatto nulla. Vedi Problemi.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
-        <translation>Il castello non ha ancora un provider: connettiti a %1, dal menu Castello.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The castle has %n error(s); fix them first, see Problems.</source>
-        <translation>
-            <numerusform>Il castello ha %n errore; prima correggilo, vedi Problemi.</numerusform>
-            <numerusform>Il castello ha %n errori; prima correggili, vedi Problemi.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
-        <translation>Il deploy del castello su %1 non è possibile; Castello ▸ Rapporto di portabilità dice perché.</translation>
     </message>
 </context>
 <context>
@@ -5432,6 +5413,18 @@ Dopo: %2</translation>
     <message>
         <source>Save the &amp;kubeconfig…</source>
         <translation>Salva il &amp;kubeconfig…</translation>
+    </message>
+    <message>
+        <source>Show &amp;Health</source>
+        <translation>Mostra la sa&amp;lute</translation>
+    </message>
+    <message>
+        <source>Show &amp;Events</source>
+        <translation>Mostra gli &amp;eventi</translation>
+    </message>
+    <message>
+        <source>Cop&amp;y the command</source>
+        <translation>Cop&amp;ia il comando</translation>
     </message>
 </context>
 <context>
@@ -5786,14 +5779,32 @@ Dopo: %2</translation>
     </message>
 </context>
 <context>
+    <name>castello::SiteAccess</name>
+    <message>
+        <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
+        <translation>Il castello non ha ancora un provider: connettiti a %1, dal menu Castello.</translation>
+    </message>
+    <message>
+        <source>This castle is a sample or was never saved. Save it as your own castle: that gives it an identity of its own.</source>
+        <translation>Questo castello è un esempio o non è mai stato salvato. Salvalo come tuo castello: così avrà una sua identità.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n error(s); fix them first, see Problems.</source>
+        <translation>
+            <numerusform>Il castello ha %n errore; prima correggilo, vedi Problemi.</numerusform>
+            <numerusform>Il castello ha %n errori; prima correggili, vedi Problemi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
+        <translation>Il deploy del castello su %1 non è possibile; Castello ▸ Rapporto di portabilità dice perché.</translation>
+    </message>
+</context>
+<context>
     <name>castello::SnapshotCommand</name>
     <message>
         <source>Back up &amp;etcd</source>
         <translation>Backup di &amp;etcd</translation>
-    </message>
-    <message>
-        <source>Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, restore it with “castello recover” on the command line</source>
-        <translation>Salva uno snapshot di etcd accanto al castello, cifrato per i suoi operatori. Dopo una perdita, ripristinalo con “castello recover” dalla riga di comando</translation>
     </message>
     <message>
         <source>A backup is being made</source>
@@ -5815,6 +5826,10 @@ Dopo: %2</translation>
         <source>etcd snapshot saved to %1 (%2).</source>
         <comment>file, size</comment>
         <translation>Snapshot di etcd salvato in %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, restore it with the recover command</source>
+        <translation>Salva uno snapshot di etcd accanto al castello, cifrato per i suoi operatori. Dopo una perdita, ripristinalo con “recover” dalla riga di comando</translation>
     </message>
 </context>
 <context>
@@ -5869,10 +5884,6 @@ Dopo: %2</translation>
         </translation>
     </message>
     <message>
-        <source>refreshing…</source>
-        <translation>aggiornamento…</translation>
-    </message>
-    <message>
         <source>planning…</source>
         <translation>pianificazione in corso…</translation>
     </message>
@@ -5922,6 +5933,10 @@ Dopo: %2</translation>
             <numerusform>%n richiede attenzione</numerusform>
             <numerusform>%n richiedono attenzione</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>refreshing…</source>
+        <translation>aggiornamento…</translation>
     </message>
 </context>
 <context>
@@ -6610,10 +6625,6 @@ Dopo: %2</translation>
         <translation>%1 non ha più una macchina e viene tolto da etcd, dove conterebbe come un membro fuori servizio</translation>
     </message>
     <message>
-        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is begun. If the other control planes still exist, start them; if they are lost for good, “castello recover FILE” goes on from that data</source>
-        <translation>non risponde una maggioranza dei membri di etcd, e %1 ha i dati del cluster, quindi non si inizia un cluster nuovo. Se gli altri control plane esistono ancora, avviali; se sono persi per sempre, “castello recover FILE” riparte da quei dati</translation>
-    </message>
-    <message>
         <source>files change so that Longhorn and Cilium stay when somebody takes their lines out of Git: from now on only a plan removes them. That restarts nothing</source>
         <translation>dei file cambiano perché Longhorn e Cilium restino quando qualcuno toglie le loro righe da Git: d’ora in poi li rimuove solo un piano. Non si riavvia nulla</translation>
     </message>
@@ -6653,10 +6664,6 @@ Dopo: %2</translation>
         <translation>un&apos;altra VM con lo stesso nome non è leggibile, e potrebbe essere la stessa macchina; verifica che il suo host risponda</translation>
     </message>
     <message>
-        <source>it has the SMBIOS UUID of one of our machines and nothing else of ours; “castello adopt” makes it that machine</source>
-        <translation>ha l&apos;UUID SMBIOS di una delle nostre macchine e nient&apos;altro di nostro; “castello adopt” la rende quella macchina</translation>
-    </message>
-    <message>
         <source>VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of the two</source>
         <translation>la VM %1 ha lo stesso UUID SMBIOS, come capita con un backup ripristinato; elimina una delle due</translation>
     </message>
@@ -6675,10 +6682,6 @@ Dopo: %2</translation>
     <message>
         <source>its SMBIOS UUID is not the one in its description, as with a clone made by hand; remove our line from its description and our tag, and it is yours</source>
         <translation>il suo UUID SMBIOS non è quello nella sua descrizione, come in un clone fatto a mano; rimuovendo la nostra riga dalla descrizione e il nostro tag, la VM diventa di chi l&apos;ha clonata</translation>
-    </message>
-    <message>
-        <source>our tag was taken off; “castello adopt” puts it back, or remove our line from its description</source>
-        <translation>il nostro tag è stato tolto; “castello adopt” lo rimette, oppure togli la nostra riga dalla descrizione</translation>
     </message>
     <message>
         <source>it was made a template</source>
@@ -7556,10 +7559,6 @@ Dopo: %2</translation>
         <translation>è una copia di %1 con lo stesso indirizzo al suo interno; distruggila a mano</translation>
     </message>
     <message>
-        <source>another VM bears the identity of %1 as well, see “castello status”; delete that one first</source>
-        <translation>anche un&apos;altra VM porta l&apos;identità di %1, vedi “castello status”; elimina prima quella</translation>
-    </message>
-    <message>
         <source>VM %1 (%2) cannot be adopted: %3</source>
         <translation>La VM %1 (%2) non può essere adottata: %3</translation>
     </message>
@@ -7579,10 +7578,6 @@ Dopo: %2</translation>
         <source>none</source>
         <comment>a disk</comment>
         <translation>nessuno</translation>
-    </message>
-    <message>
-        <source>VM %1 is not surely %2 although it was told so; see “castello status”</source>
-        <translation>Non è certo che la VM %1 sia %2, benché le sia stato detto; vedi “castello status”</translation>
     </message>
     <message>
         <source>the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of this castle; change the address, or remove that VM</source>
@@ -7632,10 +7627,6 @@ Dopo: %2</translation>
         <translation>non è un membro votante di etcd in buona salute</translation>
     </message>
     <message>
-        <source>no control plane could give a snapshot of etcd; “castello status” shows how they are. If more than half of them are lost for good, “castello recover” is for that</source>
-        <translation>nessun control plane ha potuto dare uno snapshot di etcd; “castello status” mostra come stanno. Se più della metà è persa per sempre, serve “castello recover”</translation>
-    </message>
-    <message>
         <source>%1 is being written by somebody else; wait until that is over</source>
         <translation>qualcun altro sta scrivendo %1; attendi che finisca</translation>
     </message>
@@ -7646,14 +7637,6 @@ Dopo: %2</translation>
     <message>
         <source>%1 could not be written whole, and nothing of it is left; make room on that disk</source>
         <translation>%1 non si è potuto scrivere per intero, e non ne è rimasto nulla; fai spazio su quel disco</translation>
-    </message>
-    <message>
-        <source>etcd has its majority, so nothing is to be recovered and nothing was done. “castello deploy” takes dead members out and makes the machines that are missing</source>
-        <translation>etcd ha la sua maggioranza, quindi non c’è nulla da recuperare e non è stato fatto nulla. “castello deploy” toglie i membri morti e crea le macchine che mancano</translation>
-    </message>
-    <message>
-        <source>%1 may still have the data of etcd and is only switched off: “castello deploy” starts it, and etcd finds its majority. If it can never start again, destroy its VM and run this again; nothing was done</source>
-        <translation>%1 può avere ancora i dati di etcd ed è solo spenta: “castello deploy” la avvia, ed etcd ritrova la maggioranza. Se non potrà più avviarsi, distruggi la sua VM ed esegui di nuovo questo comando; non è stato fatto nulla</translation>
     </message>
     <message>
         <source>%1 may still have the data of etcd, and are a majority: give them some minutes to find each other. If they never will, name the snapshot with --from that shall take their place; nothing was done</source>
@@ -7702,10 +7685,6 @@ Dopo: %2</translation>
     <message>
         <source>%1 was given the snapshot by an earlier run and does not answer. Wait until it does, or start it; if it never will, destroy its VM. Then run this again</source>
         <translation>%1 ha ricevuto lo snapshot da un’esecuzione precedente e non risponde. Attendi che risponda, o avviala; se non risponderà mai, distruggi la sua VM. Poi esegui di nuovo questo comando</translation>
-    </message>
-    <message>
-        <source>no control plane is there that etcd could be recovered on; “castello deploy” makes the machines. Then run this again</source>
-        <translation>non c’è alcun control plane su cui recuperare etcd; “castello deploy” crea le macchine. Poi esegui di nuovo questo comando</translation>
     </message>
     <message>
         <source>the folder %1 cannot be made; check its permissions and the free space</source>
@@ -7829,10 +7808,6 @@ Dopo: %2</translation>
     <message>
         <source>this computer does not know the server of %1, and Flux must be told whom to trust; connect to it once with ssh, compare the fingerprint, and try again</source>
         <translation>questo computer non conosce il server di %1, e Flux deve sapere di chi fidarsi; collegati una volta con ssh, confronta l’impronta e riprova</translation>
-    </message>
-    <message>
-        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2; take that file from Git, or make a new identity with “castello identity cluster”</source>
-        <translation>l’identità age di %1, che serve al cluster per leggere i workload cifrati, non è in %2; prendi quel file da Git, o crea una nuova identità con “castello identity cluster”</translation>
     </message>
     <message>
         <source>Suspended</source>
@@ -7965,20 +7940,12 @@ Dopo: %2</translation>
         <translation>il bootstrap di etcd era già stato eseguito</translation>
     </message>
     <message>
-        <source>a recovery of etcd was begun and is not finished; run “castello recover FILE” again, then deploy</source>
-        <translation>un recupero di etcd è stato iniziato e non è finito; esegui di nuovo “castello recover FILE”, poi il deploy</translation>
-    </message>
-    <message>
         <source>a majority of etcd&apos;s members; %1 has its data</source>
         <translation>in attesa di una maggioranza dei membri di etcd; %1 ne ha i dati</translation>
     </message>
     <message>
         <source>%1 to say whether it has etcd data</source>
         <translation>in attesa che %1 dica se ha dati di etcd</translation>
-    </message>
-    <message>
-        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1. “castello recover FILE” brings it back; to begin a new, empty cluster, destroy the castle and deploy it again</source>
-        <translation>tutti i control plane sono persi, e c’è uno snapshot di etcd di questo cluster del %1. “castello recover FILE” lo ripristina; per iniziare un cluster nuovo e vuoto, distruggi il castello ed esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>time to be synced and the container runtime to be healthy</source>
@@ -8017,10 +7984,6 @@ Dopo: %2</translation>
         <translation>nessun altro control plane risponde; non è stato rimosso nulla</translation>
     </message>
     <message>
-        <source>Flux&apos;s Git source is suspended; “castello flux resume” resumes it</source>
-        <translation>La sorgente Git di Flux è sospesa; “castello flux resume” la riprende</translation>
-    </message>
-    <message>
         <source>the workloads repository is not open to everybody, and by https:// the cluster has no key to it; write gitops.workloads.remote with ssh://, and deploy again</source>
         <translation>il repository dei workload non è aperto a tutti, e con https:// il cluster non ne ha la chiave; scrivi gitops.workloads.remote con ssh:// e rifai il deploy</translation>
     </message>
@@ -8047,10 +8010,6 @@ Dopo: %2</translation>
     <message>
         <source>Flux cannot read a file of the workloads repository; correct it, push it, and deploy again</source>
         <translation>Flux non riesce a leggere un file del repository dei workload; correggilo, fai push e ripeti il deploy</translation>
-    </message>
-    <message>
-        <source>%1 needs %2, which is suspended; “castello flux resume” resumes it</source>
-        <translation>%1 richiede %2, che è sospesa; “castello flux resume” la riprende</translation>
     </message>
     <message>
         <source>Flux to begin with it</source>
@@ -10198,10 +10157,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Scrivi il nome del castello per procedere:</translation>
     </message>
     <message>
-        <source>etcd is back. “castello deploy” makes the control planes that are missing and waits until all is well.</source>
-        <translation>etcd è tornato. “castello deploy” crea i control plane che mancano e attende che tutto sia a posto.</translation>
-    </message>
-    <message>
         <source>%1 has no workloads repository; set versions.flux and gitops.workloads.remote</source>
         <translation>%1 non ha un repository dei workload; imposta versions.flux e gitops.workloads.remote</translation>
     </message>
@@ -10369,20 +10324,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>rimasto: %1</translation>
     </message>
     <message>
-        <source>Done: all machines are ready (%1). “castello kubeconfig FILE” prints what kubectl needs.</source>
-        <translation>Fatto: tutte le macchine sono pronte (%1). “castello kubeconfig FILE” stampa ciò che serve a kubectl.</translation>
-    </message>
-    <message>
         <source>Done: no VM, disk or other resource of %1 is left. Images stay for the next time.</source>
         <translation>Fatto: di %1 non resta nessuna VM, nessun disco né altra risorsa. Le immagini restano per la prossima volta.</translation>
     </message>
     <message>
         <source>the plan cannot be written to %1 (%2); choose another place</source>
         <translation>il piano non può essere scritto in %1 (%2); scegli un altro posto</translation>
-    </message>
-    <message>
-        <source>the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it</source>
-        <translation>il piano %1 non è leggibile (%2); lo crea “castello plan FILE --out %1”</translation>
     </message>
     <message>
         <source>the plan %1 was made for another castle file, for this one before it was changed, or for another place (the lab, or your providers); nothing was done. Make the plan again</source>
@@ -10998,10 +10945,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Adottarla? Scrivi yes:</translation>
     </message>
     <message>
-        <source>VM %1 is %2 now; “castello plan” shows what is to be done to it.</source>
-        <translation>La VM %1 ora è %2; “castello plan” mostra che cosa resta da farle.</translation>
-    </message>
-    <message>
         <source>in use by this castle</source>
         <translation>in uso in questo castello</translation>
     </message>
@@ -11382,18 +11325,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>in attesa che Talos sia nella fase “running”</translation>
     </message>
     <message>
-        <source>this computer must reach it; or name your own as sources.imageFactory, or bring the image as a file: “castello images add FILE”</source>
-        <translation>questo computer deve raggiungerla; oppure indicane una tua in sources.imageFactory, o porta l&apos;immagine come file: “castello images add FILE”</translation>
-    </message>
-    <message>
-        <source>Flux met an encrypted file, and its Kustomization has no spec.decryption; “castello identity cluster FILE” says how the castle&apos;s get one. Give your own the provider sops and the Secret sops-age</source>
-        <translation>Flux ha trovato un file cifrato e la sua Kustomization non ha spec.decryption; “castello identity cluster FILE” dice come darlo a quelle del castello. Alle tue dai il provider sops e il Secret sops-age</translation>
-    </message>
-    <message>
-        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you; get access with “castello kubeconfig FILE”, install yours, then deploy again</source>
-        <translation>la macchina è entrata nel cluster e le serve una rete dei pod, che con “cni: none” non viene installata; accedi con “castello kubeconfig FILE”, installa la tua, poi ripeti il deploy</translation>
-    </message>
-    <message>
         <source>the machine is in maintenance mode again: its installation failed, or it was restarted meanwhile. See that it can pull its installer image, and deploy again</source>
         <translation>la macchina è di nuovo in modalità di manutenzione: l&apos;installazione è fallita, o è stata riavviata nel frattempo. Verifica che possa scaricare l&apos;immagine dell&apos;installer e ripeti il deploy</translation>
     </message>
@@ -11472,10 +11403,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>  sending %1 as %2</source>
         <translation>  invio di %1 come %2</translation>
-    </message>
-    <message>
-        <source>Fetch exactly that, then name it: castello images add FILE IMAGE</source>
-        <translation>Scarica esattamente quello, poi indicalo: castello images add FILE IMAGE</translation>
     </message>
     <message>
         <source>No image is missing.</source>
@@ -11770,10 +11697,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>trova cicli, race condition e attese inutili nel repository dei workload di un castello, o in qualsiasi repository Flux in FOLDER, e dice quando risponderà ogni applicazione; PATH è la cartella di un cluster al suo interno. Il codice di uscita è 2 con errori o avvisi</translation>
     </message>
     <message>
-        <source>the workloads repository is empty; deploy first, or name the folder that “castello generate” writes</source>
-        <translation>il repository dei workload è vuoto; fai prima il deploy, oppure indica la cartella che scrive “castello generate”</translation>
-    </message>
-    <message>
         <source>Nothing found.</source>
         <translation>Nulla da segnalare.</translation>
     </message>
@@ -11858,10 +11781,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Flux deletes the claims of your own apps, with their data, when their lines go from Git</source>
         <translation>Flux elimina i claim delle tue applicazioni, con i loro dati, quando le loro righe spariscono da Git</translation>
-    </message>
-    <message>
-        <source>Give the Kustomization apps in %1 the patches that “castello generate” writes.</source>
-        <translation>Dai alla Kustomization apps in %1 le patches che scrive “castello generate”.</translation>
     </message>
     <message>
         <source>%1 has the unused disk %2, which keeps its room until you remove it under Hardware, or the machine goes</source>
@@ -11995,16 +11914,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Qualcuno l&apos;ha sospeso.</translation>
     </message>
     <message>
-        <source>Resume it: “castello flux resume”, or in the Run menu.</source>
-        <translation>Riprendilo: “castello flux resume”, o dal menu Esecuzione.</translation>
-    </message>
-    <message>
         <source>Flux cannot reconcile it.</source>
         <translation>Flux non riesce a riconciliarlo.</translation>
-    </message>
-    <message>
-        <source>Fix what the message names, then run “castello flux reconcile”.</source>
-        <translation>Correggi ciò che il messaggio indica, poi esegui “castello flux reconcile”.</translation>
     </message>
     <message>
         <source>See that its names lead to the castle, or that the DNS token is valid; its events say what was refused.</source>
@@ -12281,10 +12192,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>La sua memoria è quasi esaurita.</translation>
     </message>
     <message>
-        <source>“castello top” shows which pods take it; limit them, or give the group more memory.</source>
-        <translation>“castello top” mostra quali pod la occupano; limitali, o dai più memoria al gruppo.</translation>
-    </message>
-    <message>
         <source>The kubelet evicts pods, and no new ones are scheduled there.</source>
         <translation>Il kubelet fa l&apos;eviction dei pod, e lì non ne vengono schedulati di nuovi.</translation>
     </message>
@@ -12349,10 +12256,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Rimetti in funzione quel control plane prima di riavviarne un altro.</translation>
     </message>
     <message>
-        <source>Bring the control planes back; only if they are lost for good, run “castello recover”.</source>
-        <translation>Rimetti in funzione i control plane; solo se sono persi per sempre, esegui “castello recover”.</translation>
-    </message>
-    <message>
         <source>etcd has no quorum.</source>
         <translation>etcd non ha il quorum.</translation>
     </message>
@@ -12403,10 +12306,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>The system disk is full of images, logs or files of pods.</source>
         <translation>Il disco di sistema è pieno di immagini, log o file dei pod.</translation>
-    </message>
-    <message>
-        <source>“castello top” shows which pods fill it; or raise systemDisk of its group and deploy.</source>
-        <translation>“castello top” mostra quali pod lo riempiono; oppure aumenta systemDisk del suo gruppo e fai il deploy.</translation>
     </message>
     <message>
         <source>Longhorn cannot use the disk: it is not mounted, or is another one than before.</source>
@@ -12544,10 +12443,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>“%1” può indicare più workload; scegli uno di questi: %2</translation>
     </message>
     <message>
-        <source>No machine, workload or pod is called “%1”; “castello health FILE --all” lists what there is</source>
-        <translation>Nessuna macchina, workload o pod si chiama “%1”; “castello health FILE --all” elenca ciò che c&apos;è</translation>
-    </message>
-    <message>
         <source>%1 has no VM that is surely ours and as the castle places it; look at the plan, and deploy first</source>
         <translation>%1 non ha una VM sicuramente nostra e collocata come dice il castello; guarda il piano, e fai prima il deploy</translation>
     </message>
@@ -12612,10 +12507,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Flux lo riporta a ciò che dice Git: sospendilo per un po&apos;, o modifica il castello o Git in modo duraturo.</translation>
     </message>
     <message>
-        <source>%1 is no Kubernetes node; “castello health” says why</source>
-        <translation>%1 non è un nodo Kubernetes; “castello health” dice perché</translation>
-    </message>
-    <message>
         <source>Cordon %1</source>
         <translation>Metti in cordon %1</translation>
     </message>
@@ -12657,10 +12548,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1 cannot be evicted yet: %2</source>
         <translation>eviction di %1 non ancora possibile: %2</translation>
-    </message>
-    <message>
-        <source>the cluster has changed since you were asked, and nothing was done; ask again to see what would happen now</source>
-        <translation>il cluster è cambiato dopo la richiesta di conferma, e non è stato fatto nulla; chiedi di nuovo per vedere che cosa accadrebbe ora</translation>
     </message>
     <message>
         <source>The Kubernetes API at %1 has ended a watch.</source>
@@ -12729,10 +12616,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>warning: %1</source>
         <translation>avviso: %1</translation>
-    </message>
-    <message>
-        <source>Nothing called “%1” was measured; “castello top FILE --all” lists what is</source>
-        <translation>Non è stato misurato nulla di nome “%1”; “castello top FILE --all” elenca ciò che lo è</translation>
     </message>
     <message>
         <source>No matching events in the last week.</source>
@@ -12828,10 +12711,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Somebody scaled it to 0.</source>
         <translation>Qualcuno l&apos;ha scalato a 0.</translation>
-    </message>
-    <message>
-        <source>Scale it up again: “castello scale”.</source>
-        <translation>Aumenta di nuovo le repliche: “castello scale”.</translation>
     </message>
     <message>
         <source>%1 has no log of “%2”; its services are: %3</source>
@@ -13099,10 +12978,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>nessun disco o volume viene eliminato</translation>
     </message>
     <message>
-        <source>the lab&apos;s stand-in for %1 gets: %2</source>
-        <translation>il sostituto di %1 nel lab riceve: %2</translation>
-    </message>
-    <message>
         <source>the system keychain cannot be used; log in to a desktop with a running keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: in the window&apos;s Settings, or with --keys file:PATH</source>
         <translation>il portachiavi di sistema non è utilizzabile; accedi a un desktop con un portachiavi attivo (gnome-keyring, KWallet), oppure tieni i segreti in un file con passphrase: nelle Impostazioni della finestra, o con --keys file:PERCORSO</translation>
     </message>
@@ -13226,10 +13101,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>nessun aggiornamento porta da Talos %1 con Kubernetes %2 alle versioni del castello; scrivi versioni compatibili tra loro</translation>
     </message>
     <message>
-        <source>%1 came back with Talos %3 after %2 was installed, so the upgrade stops. See why with “castello logs FILE %1”. Then write Talos %3 and Kubernetes %4 as the castle&apos;s versions and deploy, which ends this upgrade; raise them again to try once more</source>
-        <translation>%1 è ripartita con Talos %3 dopo l&apos;installazione di %2, quindi l&apos;aggiornamento si ferma. Cerca la causa con “castello logs FILE %1”. Poi scrivi Talos %3 e Kubernetes %4 come versioni del castello e fai il deploy, che chiude questo aggiornamento; alzale di nuovo per riprovare</translation>
-    </message>
-    <message>
         <source>%1: Kubernetes 1.%2 no longer serves %3 as %4</source>
         <translation>%1: Kubernetes 1.%2 non espone più %3 come %4</translation>
     </message>
@@ -13272,10 +13143,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>the rollout of %1</source>
         <translation>in attesa del rollout di %1</translation>
-    </message>
-    <message>
-        <source>the upgrade has waited in vain for %1, and changes nothing more; see “castello health FILE”, then deploy again</source>
-        <translation>l&apos;aggiornamento è rimasto invano %1, e non modifica altro; consulta “castello health FILE”, poi ripeti il deploy</translation>
     </message>
     <message>
         <source>the machine to pull %1</source>
@@ -13325,10 +13192,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>in attesa che il cluster risponda</translation>
     </message>
     <message>
-        <source>the upgrade goes on only in a healthy cluster, and has waited in vain for %1; see “castello health FILE”, then deploy again</source>
-        <translation>l&apos;aggiornamento prosegue solo in un cluster sano, ed è rimasto invano %1; consulta “castello health FILE”, poi ripeti il deploy</translation>
-    </message>
-    <message>
         <source>  available: %1 %2 (versions.%3 is %4)</source>
         <translation>  disponibile: %1 %2 (versions.%3 è %4)</translation>
     </message>
@@ -13347,10 +13210,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>etcd lost on every control plane, and recovered from a snapshot</source>
         <translation>etcd perso su ogni control plane, e recuperato da uno snapshot</translation>
-    </message>
-    <message>
-        <source>Recovery: as “castello recover” does it, %1 after the loss. A real one loses what happened since the last snapshot.</source>
-        <translation>Recupero: come lo fa “castello recover”, %1 dopo la perdita. Uno vero perde ciò che è accaduto dall’ultimo snapshot.</translation>
     </message>
     <message>
         <source>Backup target</source>
@@ -13380,10 +13239,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>No volume is backed up, and a destroy is refused.</source>
         <translation>Non viene fatto il backup di alcun volume, e la distruzione è rifiutata.</translation>
-    </message>
-    <message>
-        <source>Run “castello upkeep”, which says what fails; cron can do so while no window is open.</source>
-        <translation>Esegui “castello upkeep”, che dice cosa non va; può farlo cron quando nessuna finestra è aperta.</translation>
     </message>
     <message>
         <source>the last one is of %1</source>
@@ -13500,10 +13355,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>This is no schedule; write minute, hour, day, month and weekday as numbers, like “0 3 * * *”</source>
         <translation>Questa non è una pianificazione; scrivi minuto, ora, giorno, mese e giorno della settimana in cifre, come “0 3 * * *”</translation>
-    </message>
-    <message>
-        <source>%1 has a new volume, and its backup was not restored. “castello restore FILE %1 %2” brings that back; to keep the new one, take the claim out of %3</source>
-        <translation>%1 ha un volume nuovo, e il suo backup non è stato ripristinato. “castello restore FILE %1 %2” lo ripristina; per tenere quello nuovo, togli il claim da %3</translation>
     </message>
     <message>
         <source>line %1: %2. Correct it, or take the file from Git; without it volumes begin empty</source>
@@ -13699,20 +13550,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>%1 is not bound to the restored volume: a pod that has it does not end. See to that, and restore again</source>
         <translation>%1 non è associato al volume ripristinato: un pod che lo usa non termina. Risolvi il problema e ripristina di nuovo</translation>
     </message>
-    <message>
-        <source>these pods do not end: %1. If their machine is dead, mark it with “castello out-of-service”</source>
-        <translation>questi pod non terminano: %1. Se la loro macchina è morta, contrassegnala con “castello out-of-service”</translation>
-    </message>
     <message numerus="yes">
         <source>%n pod(s) with volumes to end</source>
         <translation>
             <numerusform>in attesa che termini %n pod con volumi</numerusform>
             <numerusform>in attesa che terminino %n pod con volumi</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Longhorn takes no snapshot of it; “castello health” may say why</source>
-        <translation>Longhorn non ne fa lo snapshot; “castello health” potrebbe dire perché</translation>
     </message>
     <message>
         <source>the snapshot of %1</source>
@@ -13877,10 +13720,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Un’esercitazione nel lab: ogni control plane perde il suo etcd, che poi viene recuperato da uno snapshot</translation>
     </message>
     <message>
-        <source>%1 is drained, and Longhorn can neither back up nor restore while it is; “castello uncordon FILE %1” ends that</source>
-        <translation>%1 è in drain, e finché lo è Longhorn non può fare né backup né ripristini; “castello uncordon FILE %1” vi pone fine</translation>
-    </message>
-    <message>
         <source>the volume %1 was made without its data, perhaps from Git. Take it out of Git, delete it, and deploy again. Meanwhile its label %2 keeps the schedule from pushing out the good backups</source>
         <translation>il volume %1 è stato creato senza i suoi dati, forse da Git. Toglilo da Git, eliminalo e rifai il deploy. Nel frattempo la sua label %2 impedisce ai backup periodici di scalzare quelli buoni</translation>
     </message>
@@ -13899,14 +13738,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>This is an address of the castle itself, whose backups would be destroyed with it; name a server outside</source>
         <translation>Questo è un indirizzo del castello stesso, e i backup verrebbero distrutti con lui; indica un server esterno</translation>
-    </message>
-    <message>
-        <source>%1 is destroyed; “castello plan” shows the backups that the next deploy restores</source>
-        <translation>%1 è distrutto; “castello plan” mostra i backup che il prossimo deploy ripristina</translation>
-    </message>
-    <message>
-        <source>%1 has no such backup; “castello backups FILE” lists those that it has, to be named by their name or day (YYYY-MM-DD)</source>
-        <translation>%1 non ha questo backup; “castello backups FILE” elenca quelli che ha, da indicare per nome o per giorno (AAAA-MM-GG)</translation>
     </message>
     <message>
         <source>Waiting for %1</source>
@@ -14271,14 +14102,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1. On top comes %2, whose price Castello does not know</source>
         <translation>%1. Si aggiunge %2, di cui Castello non conosce il prezzo</translation>
-    </message>
-    <message>
-        <source>the same bucket: “castello move” brings the data</source>
-        <translation>lo stesso bucket: “castello move” porta i dati</translation>
-    </message>
-    <message>
-        <source>“castello move” brings the data, if %1 is reached from the internet</source>
-        <translation>“castello move” porta i dati, se %1 è raggiungibile da internet</translation>
     </message>
     <message>
         <source>data cannot move: the NFS target is at home, so there are no backups there. Take an S3 bucket</source>
@@ -14712,10 +14535,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>le stesse repliche; senza uno spostamento, lì i volumi cominciano vuoti</translation>
     </message>
     <message>
-        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; “castello move” brings the data here</source>
-        <translation>i dati del castello sono in un altro cluster, come dice %1, e questo deploy ne crea un secondo. --provider sceglie il luogo; “castello move” porta qui i dati</translation>
-    </message>
-    <message>
         <source>there is no Service %1</source>
         <translation>il Service %1 non esiste</translation>
     </message>
@@ -14772,10 +14591,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Lo spostamento non è concluso; esegui di nuovo lo stesso comando.</translation>
     </message>
     <message>
-        <source>The applications of %1 may be away. To give up the move, “castello deploy FILE” lets them run again.</source>
-        <translation>Le applicazioni di %1 potrebbero non rispondere. Per rinunciare allo spostamento, “castello deploy FILE” le fa ripartire.</translation>
-    </message>
-    <message>
         <source>%1 leads out of %2, directly or through a symbolic link, so Castello does not use it. Keep the file in that folder. If you did not write this castle, do not trust it</source>
         <translation>%1 porta fuori da %2, direttamente o tramite un link simbolico, quindi Castello non lo usa. Tieni il file in quella cartella. Se non hai scritto tu questo castello, non fidarti</translation>
     </message>
@@ -14808,16 +14623,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Almeno due backup pianificati sono falliti o non sono stati eseguiti.</translation>
     </message>
     <message>
-        <source>Check that the backup target has free space, then run “castello backup FILE”.</source>
-        <translation>Controlla che la destinazione dei backup abbia spazio libero, poi esegui “castello backup FILE”.</translation>
-    </message>
-    <message>
         <source>The PVC has a backup, but no entry in the list of volumes.</source>
         <translation>Il PVC ha un backup, ma non compare nell’elenco dei volumi.</translation>
-    </message>
-    <message>
-        <source>Run “castello upkeep FILE”, or deploy.</source>
-        <translation>Esegui “castello upkeep FILE” oppure un deploy.</translation>
     </message>
     <message>
         <source>If the cluster is lost, the next deploy starts this PVC empty.</source>
@@ -14826,10 +14633,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>The HA manager could not start the VM and no longer tries.</source>
         <translation>Il gestore HA non è riuscito ad avviare la VM e ha smesso di provare.</translation>
-    </message>
-    <message>
-        <source>“castello events FILE” shows why the start failed. Fix that, set the VM&apos;s HA state to disabled, and deploy.</source>
-        <translation>“castello events FILE” mostra perché l’avvio è fallito. Risolvi il problema, imposta lo stato HA della VM su disabled ed esegui il deploy.</translation>
     </message>
     <message>
         <source>The VM is paused, by a user or after an error of its storage.</source>
@@ -14852,16 +14655,8 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>la sua VM esiste senza configurazione; viene arrestata e modificata</translation>
     </message>
     <message>
-        <source>it carries our tag, but its description lacks our line; “castello adopt” writes it again</source>
-        <translation>porta il nostro tag, ma nella descrizione manca la nostra riga; “castello adopt” la riscrive</translation>
-    </message>
-    <message>
         <source>No changes to the cluster; a deploy would only update the list of volumes.</source>
         <translation>Nessuna modifica al cluster; un deploy aggiornerebbe solo l’elenco dei volumi.</translation>
-    </message>
-    <message>
-        <source>the data of %1 is only on %2, for which no VM was found. If that VM is lost, restore the volume with “castello restore FILE %1” or delete its PVC</source>
-        <translation>i dati di %1 sono solo su %2, di cui non è stata trovata la VM. Se quella VM è persa, ripristina il volume con “castello restore FILE %1” oppure elimina il suo PVC</translation>
     </message>
     <message>
         <source>the data of %1 is only on %2; it is copied to another machine first</source>
@@ -14960,10 +14755,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>%1 non comunica più lo stato di etcd, quindi non è stato cancellato nulla; riprova</translation>
     </message>
     <message>
-        <source>the secrets in %1 may belong to another castle, so they are not encrypted for the operators of this one. If they are this castle&apos;s, run “castello status FILE” while its cluster runs, or change the recipients with sops. If you did not write this castle, do not trust it</source>
-        <translation>i segreti in %1 potrebbero appartenere a un altro castello, quindi non vengono cifrati per gli operatori di questo. Se sono di questo castello, esegui “castello status FILE” mentre il suo cluster è in esecuzione, oppure cambia i destinatari con sops. Se non hai scritto tu questo castello, non fidarti</translation>
-    </message>
-    <message>
         <source>Too few control planes are running.</source>
         <translation>Sono in esecuzione troppo pochi control plane.</translation>
     </message>
@@ -15004,10 +14795,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>è stabile</translation>
     </message>
     <message>
-        <source>every control plane is lost, but %1 still belongs to the old cluster and may hold its data. This computer has no etcd snapshot of that cluster. If you have one, run “castello recover FILE --from SNAPSHOT”. Otherwise copy the data that you need from the workers&apos; disks, then destroy the castle and deploy it again</source>
-        <translation>tutti i control plane sono persi, ma %1 appartiene ancora al vecchio cluster e potrebbe contenerne i dati. Questo computer non ha uno snapshot di etcd di quel cluster. Se ne hai uno, esegui “castello recover FILE --from SNAPSHOT”. Altrimenti copia i dati che ti servono dai dischi dei worker, poi distruggi il castello ed esegui di nuovo il deploy</translation>
-    </message>
-    <message>
         <source>%1 to report whether it belongs to an earlier cluster</source>
         <translation>in attesa che %1 comunichi se appartiene a un cluster precedente</translation>
     </message>
@@ -15034,10 +14821,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Longhorn to remove %1</source>
         <translation>in attesa che Longhorn rimuova %1</translation>
-    </message>
-    <message>
-        <source>Longhorn did not rebuild the replicas of %1 on other machines in time, so %2 was not stopped. Check “castello health FILE”, make sure that the other machines are uncordoned and have free space, and deploy again</source>
-        <translation>Longhorn non ha ricostruito in tempo le repliche di %1 su altre macchine, quindi la macchina %2 non è stata arrestata. Controlla “castello health FILE”, assicurati che le altre macchine non siano in cordon e abbiano spazio libero, ed esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>no volume is waiting for a rebuild</source>
@@ -15072,20 +14855,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>nessun volume ha un backup</translation>
     </message>
     <message>
-        <source>the backup target has backups of PVCs that are not in %1, and that start empty: %2. “castello backups FILE” lists them, and “castello restore FILE PVC BACKUP” restores one</source>
-        <translation>la destinazione dei backup contiene backup di PVC che non sono in %1 e che partono vuoti: %2. “castello backups FILE” li elenca e “castello restore FILE PVC BACKUP” ne ripristina uno</translation>
-    </message>
-    <message>
         <source>%1 is not a PVC with a Longhorn volume. Name one of these: %2</source>
         <translation>%1 non è un PVC con un volume Longhorn. Indica uno di questi: %2</translation>
     </message>
     <message>
         <source>%1 has no backup target. Set components.backups.target and deploy</source>
         <translation>%1 non ha una destinazione dei backup. Imposta components.backups.target ed esegui il deploy</translation>
-    </message>
-    <message>
-        <source>the Kubernetes API of %1 does not answer, so no backup was made. “castello health FILE” shows why</source>
-        <translation>l’API di Kubernetes di %1 non risponde, quindi non è stato fatto alcun backup. “castello health FILE” mostra perché</translation>
     </message>
     <message>
         <source>%1 is saved, but not in Git</source>
@@ -15591,8 +15366,376 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Altri strumenti YAML rifiutano “%1”: riga %2: %3</translation>
     </message>
     <message>
+        <source>Check that the backup target has free space, then start a backup</source>
+        <translation>Verifica che la destinazione dei backup abbia spazio libero, poi avvia un backup</translation>
+    </message>
+    <message>
+        <source>Deploy, or update the list without a deploy</source>
+        <translation>Esegui il deploy, oppure aggiorna l&apos;elenco senza deploy</translation>
+    </message>
+    <message>
+        <source>Resume Flux</source>
+        <translation>Riattiva Flux</translation>
+    </message>
+    <message>
+        <source>Fix what the message names, then reconcile</source>
+        <translation>Correggi quanto indicato nel messaggio, poi riconcilia</translation>
+    </message>
+    <message>
+        <source>Fix the cause, set the VM&apos;s HA state to disabled, and deploy. The events show why the start failed</source>
+        <translation>Risolvi la causa, imposta lo stato HA della VM su disabled ed esegui il deploy. Gli eventi mostrano perché l&apos;avvio è fallito</translation>
+    </message>
+    <message>
+        <source>Limit the pods that use the most memory, or give the group more. This command lists them</source>
+        <translation>Limita i pod che usano più memoria, oppure assegnane di più al gruppo. Questo comando li elenca</translation>
+    </message>
+    <message>
+        <source>Bring the control planes back. Recover etcd only if they are lost for good</source>
+        <translation>Riavvia i control plane. Ripristina etcd solo se sono persi definitivamente</translation>
+    </message>
+    <message>
+        <source>Raise systemDisk of its group and deploy, or find the pods that fill the disk</source>
+        <translation>Aumenta systemDisk del suo gruppo ed esegui il deploy, oppure trova i pod che riempiono il disco</translation>
+    </message>
+    <message>
+        <source>Run the maintenance tasks, which report what fails. cron can run them while no window is open</source>
+        <translation>Esegui le attività di manutenzione, che segnalano gli errori. cron può eseguirle quando nessuna finestra è aperta</translation>
+    </message>
+    <message>
+        <source>Scale it up again</source>
+        <translation>Aumenta di nuovo le repliche</translation>
+    </message>
+    <message>
+        <source>No machine, workload or pod is called “%1”</source>
+        <translation>Nessuna macchina, workload o pod si chiama “%1”</translation>
+    </message>
+    <message>
+        <source>List the names</source>
+        <translation>Elenca i nomi</translation>
+    </message>
+    <message>
+        <source>no majority of etcd&apos;s members answers, and %1 has the cluster&apos;s data, so no new cluster is bootstrapped. If the other control planes still exist, start them</source>
+        <translation>la maggioranza dei membri di etcd non risponde e %1 ha i dati del cluster, quindi non viene eseguito il bootstrap di un nuovo cluster. Se gli altri control plane esistono ancora, avviali</translation>
+    </message>
+    <message>
+        <source>If they are lost for good, recover etcd from that data</source>
+        <translation>Se sono persi definitivamente, ripristina etcd da quei dati</translation>
+    </message>
+    <message>
+        <source>it has the castle&apos;s ownership tag, but its description lacks the ownership line</source>
+        <translation>ha il tag di proprietà del castello, ma nella descrizione manca la riga di proprietà</translation>
+    </message>
+    <message>
+        <source>it has the SMBIOS UUID of one of the castle&apos;s machines, but no ownership tag or line</source>
+        <translation>ha l&apos;UUID SMBIOS di una macchina del castello, ma non il tag né la riga di proprietà</translation>
+    </message>
+    <message>
+        <source>its ownership tag was removed. To keep the VM for yourself, also remove the ownership line from its description</source>
+        <translation>il suo tag di proprietà è stato rimosso. Per tenere la VM per te, rimuovi anche la riga di proprietà dalla descrizione</translation>
+    </message>
+    <message>
+        <source>If it is a machine of this castle, adopt it</source>
+        <translation>Se è una macchina di questo castello, adottala</translation>
+    </message>
+    <message>
+        <source>the data of %1 is only on %2, for which no VM was found</source>
+        <translation>i dati di %1 sono solo su %2, per cui non è stata trovata alcuna VM</translation>
+    </message>
+    <message>
+        <source>If that VM is lost, delete the PVC or restore it from a backup</source>
+        <translation>Se quella VM è persa, elimina il PVC oppure ripristinalo da un backup</translation>
+    </message>
+    <message>
+        <source>%1 came back with Talos %3 after %2 was installed, so the upgrade stops. Write Talos %3 and Kubernetes %4 as the castle&apos;s versions and deploy, which ends this upgrade; raise them again to try once more</source>
+        <translation>%1 è ripartita con Talos %3 dopo l&apos;installazione di %2, quindi l&apos;aggiornamento si ferma. Imposta Talos %3 e Kubernetes %4 come versioni del castello ed esegui il deploy, che chiude questo aggiornamento; alzale di nuovo per riprovare</translation>
+    </message>
+    <message>
+        <source>The machine&apos;s log shows why it rolled back</source>
+        <translation>Il log della macchina mostra il motivo del rollback</translation>
+    </message>
+    <message>
+        <source>the same bucket: the command “move” brings the data</source>
+        <translation>lo stesso bucket: il comando “move” porta i dati</translation>
+    </message>
+    <message>
+        <source>the command “move” brings the data, if %1 is reached from the internet</source>
+        <translation>il comando “move” porta i dati, se %1 è raggiungibile da internet</translation>
+    </message>
+    <message>
+        <source>%1 has a new volume, and its backup was not restored. To keep the new volume, remove the PVC from %2</source>
+        <translation>%1 ha un nuovo volume e il suo backup non è stato ripristinato. Per tenere il nuovo volume, rimuovi il PVC da %2</translation>
+    </message>
+    <message>
+        <source>To get the old data back, restore the backup</source>
+        <translation>Per riavere i vecchi dati, ripristina il backup</translation>
+    </message>
+    <message>
         <source>A comma or the closing “%1” of this bracket is missing before line %2, column %3</source>
         <translation>Manca una virgola o la chiusura “%1” di questa parentesi prima della riga %2, colonna %3</translation>
+    </message>
+    <message>
+        <source>no control plane could give a snapshot of etcd</source>
+        <translation>nessun control plane ha potuto fornire uno snapshot di etcd</translation>
+    </message>
+    <message>
+        <source>If more than half of them are lost for good, recover etcd</source>
+        <translation>Se più della metà è persa definitivamente, ripristina etcd</translation>
+    </message>
+    <message>
+        <source>every control plane is lost, and there is a snapshot of this cluster&apos;s etcd of %1</source>
+        <translation>tutti i control plane sono persi, ed esiste uno snapshot dell&apos;etcd di questo cluster del %1</translation>
+    </message>
+    <message>
+        <source>For a new, empty cluster, destroy the castle and deploy it again. To restore the snapshot, run</source>
+        <translation>Per un cluster nuovo e vuoto, distruggi il castello e ripeti il deploy. Per ripristinare lo snapshot, esegui</translation>
+    </message>
+    <message>
+        <source>every control plane is lost, but %1 still belongs to the old cluster and may hold its data. This computer has no etcd snapshot of that cluster</source>
+        <translation>tutti i control plane sono persi, ma %1 appartiene ancora al vecchio cluster e potrebbe contenerne i dati. Questo computer non ha snapshot etcd di quel cluster</translation>
+    </message>
+    <message>
+        <source>Without a snapshot, copy the data that you need from the workers&apos; disks, then destroy the castle and deploy it again. If you have one, run</source>
+        <translation>Senza uno snapshot, copia i dati che ti servono dai dischi dei worker, poi distruggi il castello e ripeti il deploy. Se ne hai uno, esegui</translation>
+    </message>
+    <message>
+        <source>a recovery of etcd was begun and is not finished</source>
+        <translation>un ripristino di etcd è stato avviato e non è terminato</translation>
+    </message>
+    <message>
+        <source>Finish it before you deploy</source>
+        <translation>Completalo prima del deploy</translation>
+    </message>
+    <message>
+        <source>Flux&apos;s Git source is suspended</source>
+        <translation>La sorgente Git di Flux è sospesa</translation>
+    </message>
+    <message>
+        <source>Resume it</source>
+        <translation>Per riattivare, esegui</translation>
+    </message>
+    <message>
+        <source>Flux met an encrypted file, and its Kustomization has no spec.decryption</source>
+        <translation>Flux ha trovato un file cifrato e la sua Kustomization non ha spec.decryption</translation>
+    </message>
+    <message>
+        <source>Give your own Kustomizations the provider sops and the Secret sops-age. For those of the castle, run</source>
+        <translation>Assegna alle tue Kustomization il provider sops e il Secret sops-age. Per quelle del castello, esegui</translation>
+    </message>
+    <message>
+        <source>%1 needs %2, which is suspended</source>
+        <translation>%1 richiede %2, che è sospeso</translation>
+    </message>
+    <message>
+        <source>the machine has joined and needs a pod network, which “cni: none” leaves to you</source>
+        <translation>la macchina è entrata nel cluster e richiede una rete dei pod, che “cni: none” lascia a te</translation>
+    </message>
+    <message>
+        <source>Install yours, then deploy again. To get access, run</source>
+        <translation>Installa la tua, poi ripeti il deploy. Per ottenere l&apos;accesso, esegui</translation>
+    </message>
+    <message>
+        <source>Delete that VM first; to find it, run</source>
+        <translation>Elimina prima quella VM; per trovarla, esegui</translation>
+    </message>
+    <message>
+        <source>another VM bears the identity of %1 as well</source>
+        <translation>anche un&apos;altra VM ha l&apos;identità di %1</translation>
+    </message>
+    <message>
+        <source>VM %1 was marked as %2, but is not recognised as that machine</source>
+        <translation>La VM %1 è stata contrassegnata come %2, ma non viene riconosciuta come quella macchina</translation>
+    </message>
+    <message>
+        <source>To see why, run</source>
+        <translation>Per vedere il motivo, esegui</translation>
+    </message>
+    <message>
+        <source>the Kubernetes API of %1 does not answer, so no backup was made</source>
+        <translation>l&apos;API Kubernetes di %1 non risponde, quindi non è stato eseguito alcun backup</translation>
+    </message>
+    <message>
+        <source>%1 is not a Kubernetes node</source>
+        <translation>%1 non è un nodo Kubernetes</translation>
+    </message>
+    <message>
+        <source>etcd has its majority, so nothing is to be recovered and nothing was done</source>
+        <translation>etcd ha la maggioranza, quindi non c&apos;è nulla da ripristinare e non è stato fatto nulla</translation>
+    </message>
+    <message>
+        <source>To remove dead members and create the missing machines, deploy</source>
+        <translation>Per rimuovere i membri guasti e creare le macchine mancanti, esegui il deploy</translation>
+    </message>
+    <message>
+        <source>no control plane is there that etcd could be recovered on</source>
+        <translation>non c&apos;è alcun control plane su cui ripristinare etcd</translation>
+    </message>
+    <message>
+        <source>Create the machines with a deploy, then recover again</source>
+        <translation>Crea le macchine con un deploy, poi ripeti il ripristino</translation>
+    </message>
+    <message>
+        <source>%1 is destroyed</source>
+        <translation>%1 è distrutto</translation>
+    </message>
+    <message>
+        <source>To see the backups that the next deploy restores, run</source>
+        <translation>Per vedere i backup che il prossimo deploy ripristina, esegui</translation>
+    </message>
+    <message>
+        <source>%1 has no such backup</source>
+        <translation>%1 non ha questo backup</translation>
+    </message>
+    <message>
+        <source>Give the name or the day (YYYY-MM-DD) of a backup. To list them, run</source>
+        <translation>Indica il nome o il giorno (AAAA-MM-GG) di un backup. Per elencarli, esegui</translation>
+    </message>
+    <message>
+        <source>this computer must reach it; or name your own as sources.imageFactory, or upload the image from a file</source>
+        <translation>questo computer deve raggiungerla; oppure indica la tua in sources.imageFactory, o carica l&apos;immagine da un file</translation>
+    </message>
+    <message>
+        <source>the age identity of %1, which the cluster needs to read encrypted workloads, is not in %2</source>
+        <translation>l&apos;identità age di %1, necessaria al cluster per leggere i workload cifrati, non è in %2</translation>
+    </message>
+    <message>
+        <source>Take that file from Git, or create a new identity</source>
+        <translation>Recupera quel file da Git, oppure crea una nuova identità</translation>
+    </message>
+    <message>
+        <source>the secrets in %1 may belong to another castle, so they are not encrypted for the operators of this one. If you did not write this castle, do not trust it</source>
+        <translation>i segreti in %1 potrebbero appartenere a un altro castello, quindi non vengono cifrati per gli operatori di questo. Se non hai scritto tu questo castello, non fidarti</translation>
+    </message>
+    <message>
+        <source>If they are this castle&apos;s, change the recipients with sops, or run this while the cluster is up</source>
+        <translation>Se sono di questo castello, cambia i destinatari con sops, oppure esegui questo comando mentre il cluster è attivo</translation>
+    </message>
+    <message>
+        <source>the upgrade timed out waiting for %1, and changes nothing more</source>
+        <translation>il tempo dell&apos;aggiornamento è scaduto in attesa di %1, e non viene modificato altro</translation>
+    </message>
+    <message>
+        <source>Fix the cause and deploy again. To find it, run</source>
+        <translation>Risolvi la causa e ripeti il deploy. Per trovarla, esegui</translation>
+    </message>
+    <message>
+        <source>the upgrade goes on only in a healthy cluster, and timed out waiting for %1</source>
+        <translation>l&apos;aggiornamento prosegue solo in un cluster sano, e il tempo è scaduto in attesa di %1</translation>
+    </message>
+    <message>
+        <source>%1 is drained, and Longhorn can neither back up nor restore while it is</source>
+        <translation>%1 è in drain, e in questo stato Longhorn non può eseguire backup né ripristini</translation>
+    </message>
+    <message>
+        <source>Uncordon it</source>
+        <translation>Rimuovi il cordon</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; the move command brings the data here</source>
+        <translation>secondo %1 i dati del castello sono in un altro cluster, e questo deploy ne crea un secondo. --provider sceglie il luogo; il comando move porta qui i dati</translation>
+    </message>
+    <message>
+        <source>these pods do not end: %1</source>
+        <translation>questi pod non terminano: %1</translation>
+    </message>
+    <message>
+        <source>If their machine has failed, mark it out of service</source>
+        <translation>Se la loro macchina è guasta, contrassegnala come fuori servizio</translation>
+    </message>
+    <message>
+        <source>Longhorn did not rebuild the replicas of %1 on other machines in time, so %2 was not stopped</source>
+        <translation>Longhorn non ha ricostruito in tempo le repliche di %1 su altre macchine, quindi %2 non è stata fermata</translation>
+    </message>
+    <message>
+        <source>Make sure that the other machines are uncordoned and have free space, and deploy again. To check them, run</source>
+        <translation>Verifica che le altre macchine non siano in cordon e abbiano spazio libero, poi ripeti il deploy. Per controllarle, esegui</translation>
+    </message>
+    <message>
+        <source>Longhorn takes no snapshot of it</source>
+        <translation>Longhorn non ne crea lo snapshot</translation>
+    </message>
+    <message>
+        <source>To list the backups that you can restore, run</source>
+        <translation>Per elencare i backup ripristinabili, esegui</translation>
+    </message>
+    <message>
+        <source>the backup target has backups of PVCs that are not in %1, and that start empty: %2</source>
+        <translation>la destinazione contiene backup di PVC che non sono in %1 e che partono vuoti: %2</translation>
+    </message>
+    <message>
+        <source>the running lab is from an earlier version; stop it with “castello lab stop”</source>
+        <translation>il laboratorio in esecuzione è di una versione precedente; fermalo con “castello lab stop”</translation>
+    </message>
+    <message>
+        <source>the lab&apos;s stand-in for %1</source>
+        <translation>il sostituto di %1 nel laboratorio</translation>
+    </message>
+    <message>
+        <source>To create the missing control planes and wait for the cluster, run</source>
+        <translation>Per creare i control plane mancanti e attendere il cluster, esegui</translation>
+    </message>
+    <message>
+        <source>etcd is back.</source>
+        <translation>etcd è di nuovo attivo.</translation>
+    </message>
+    <message>
+        <source>Nothing called “%1” was measured</source>
+        <translation>Non è stato misurato nulla di nome “%1”</translation>
+    </message>
+    <message>
+        <source>To list what is, run</source>
+        <translation>Per elencare ciò che viene misurato, esegui</translation>
+    </message>
+    <message>
+        <source>To give up the move and start them again, run</source>
+        <translation>Per rinunciare allo spostamento e riavviarle, esegui</translation>
+    </message>
+    <message>
+        <source>The applications of %1 may be down.</source>
+        <translation>Le applicazioni di %1 potrebbero essere ferme.</translation>
+    </message>
+    <message>
+        <source>To get the configuration for kubectl, run</source>
+        <translation>Per ottenere la configurazione per kubectl, esegui</translation>
+    </message>
+    <message>
+        <source>Done: all machines are ready (%1).</source>
+        <translation>Fatto: tutte le macchine sono pronte (%1).</translation>
+    </message>
+    <message>
+        <source>the plan %1 cannot be read (%2); the plan command writes it with --out</source>
+        <translation>il piano %1 non può essere letto (%2); il comando plan lo scrive con --out</translation>
+    </message>
+    <message>
+        <source>To see what a deploy does to it, run</source>
+        <translation>Per vedere che cosa le farà un deploy, esegui</translation>
+    </message>
+    <message>
+        <source>VM %1 is %2 now</source>
+        <translation>La VM %1 ora è %2</translation>
+    </message>
+    <message>
+        <source>Download exactly that image, then add it</source>
+        <translation>Scarica esattamente quell&apos;immagine, poi aggiungila</translation>
+    </message>
+    <message>
+        <source>Recovery: as the command “recover” does it, %1 after the loss. A real one loses what happened since the last snapshot.</source>
+        <translation>Ripristino: come lo esegue il comando “recover”, %1 dopo la perdita. In un caso reale si perde quanto è avvenuto dopo l&apos;ultimo snapshot.</translation>
+    </message>
+    <message>
+        <source>Give the Kustomization apps in %1 the patches that the generate command writes.</source>
+        <translation>Dai alla Kustomization apps in %1 le patches che scrive “generate”.</translation>
+    </message>
+    <message>
+        <source>the workloads repository is empty; deploy first, or name the folder that the generate command writes</source>
+        <translation>il repository dei workload è vuoto; fai prima il deploy, oppure indica la cartella che scrive “generate”</translation>
+    </message>
+    <message>
+        <source>%1 may still have the data of etcd and is only switched off</source>
+        <translation>%1 può avere ancora i dati di etcd ed è solo spenta</translation>
+    </message>
+    <message>
+        <source>If it can never start again, destroy its VM and recover again. Otherwise start it, so that etcd finds its majority</source>
+        <translation>Se non potrà più avviarsi, distruggi la sua VM e ripeti il ripristino. Altrimenti avviala, così etcd ritrova la maggioranza</translation>
     </message>
 </context>
 <context>

@@ -7,11 +7,10 @@
 #include "app/cli/interrupt.h"
 #include "app/cli/terminal.h"
 #include "app/startup.h"
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
 #include "backends/http/tlskeys.h"
 #include "backends/log/logfile.h"
 #include "backends/secrets/processsecurity.h"
-#include "model/text/suggestions.h"
 
 #include <QCoreApplication>
 #include <QGuiApplication>
@@ -171,10 +170,7 @@ int runApplication(int argc, char **argv)
         return Console(false).fail(ready.error());
     }
     startLog(logFile(), arguments->isVerbose);
-    Console console(arguments->isJson,
-        arguments->target.isEmpty() // else there are two places, and the command tells them apart
-            ? providerArgument(arguments->isLab(), arguments->provider)
-            : QString());
+    Console console(arguments->isJson);
     Interrupt interrupt;
     if (arguments->follows) {
         console.onFailedOutput = [&interrupt] { interrupt.stopQuietly(); };

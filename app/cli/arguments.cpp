@@ -84,11 +84,9 @@ Result<Arguments> parseArguments(const QStringList &words)
         || arguments.positional.size() > command->mostPositional) {
         return wrongUsage(Text::tr("wrong number of arguments"), *command);
     }
-    const QString provider = parser.value(u"provider"_s);
-    const bool namesLab = provider.section(u'/', 0, 0) == u"lab";
-    arguments.isRehearsal = namesLab || arguments.command == u"rehearse";
-    arguments.provider = namesLab ? provider.section(u'/', 1) : provider;
-    arguments.target = parser.value(u"to"_s);
+    arguments.target
+        = Target::parse(arguments.command == u"rehearse" ? u"lab"_s : parser.value(u"provider"_s));
+    arguments.destination = parser.value(u"to"_s);
     arguments.keys = parser.value(u"keys"_s);
     arguments.output = parser.value(u"out"_s);
     arguments.agreedPlan = parser.value(u"plan"_s);
@@ -115,7 +113,7 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isAll = parser.isSet(u"all"_s);
     arguments.follows = parser.isSet(u"follow"_s);
     arguments.isPrevious = parser.isSet(u"previous"_s);
-    if (command->options.contains(u"to"_s) && arguments.target.isEmpty()) {
+    if (command->options.contains(u"to"_s) && arguments.destination.isEmpty()) {
         return wrongUsage(Text::tr("name a provider of the castle with --to"), *command);
     }
     if (parser.isSet(u"speed"_s)) {

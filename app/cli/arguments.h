@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/opening/target.h"
 #include "model/base/error.h"
 
 #include <QString>
@@ -16,9 +17,8 @@ struct Arguments
 {
     QString command; ///< `lab status` counts as one command
     QStringList positional; ///< after the command's words
-    bool isRehearsal = false; ///< --provider lab or lab/NAME; `rehearse`
-    QString provider; ///< NAME of --provider; empty = where the castle's groups say
-    QString target; ///< --to
+    Target target; ///< --provider; the lab for `rehearse`
+    QString destination; ///< --to
     QString keys; ///< which key store: `keychain`, `environment` or `file:PATH`
     QString output; ///< --out
     QString agreedPlan; ///< --plan: the file of a plan that was agreed to
@@ -43,7 +43,12 @@ struct Arguments
     bool follows = false;
     bool isPrevious = false;
     std::optional<int> tail; ///< so many of the last; -1 = all
-    [[nodiscard]] bool isLab() const { return isRehearsal; }
+
+    /// For a command that this one suggests.
+    [[nodiscard]] CommandScope scope() const
+    {
+        return {positional.value(0), target.toString(), keys};
+    }
 };
 
 /// Errors: InvalidInput with the usage of the command.

@@ -5,7 +5,6 @@
 #include "app/cli/interrupt.h"
 #include "app/cli/terminal.h"
 #include "model/base/printable.h"
-#include "model/text/suggestions.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -48,16 +47,15 @@ QString severityWord(Severity severity)
 
 } // namespace
 
-Console::Console(bool isJson, QString place)
+Console::Console(bool isJson)
     : m_isJson(isJson)
-    , m_place(std::move(place))
 
     , m_isTerminal(isInteractive())
 { }
 
 void Console::print(const QString &line) const
 {
-    if (!m_isJson && !write(stdout, suggestedAt(m_place, line))) {
+    if (!m_isJson && !write(stdout, line)) {
         noteFailedOutput(errno);
     }
 }
@@ -98,12 +96,12 @@ void Console::printJson(const QByteArray &json) const
 
 void Console::note(const QString &line) const
 {
-    write(stderr, suggestedAt(m_place, line));
+    write(stderr, line);
 }
 
 int Console::fail(const Error &error) const
 {
-    write(stderr, u"castello: %1"_s.arg(suggestedAt(m_place, error.toString())));
+    write(stderr, u"castello: %1"_s.arg(error.toString()));
     printJson({{u"error"_s, error.toString()}});
     return 1;
 }

@@ -16,8 +16,7 @@ namespace castello::cli {
 class Console
 {
 public:
-    /// Commands that it suggests get `--provider` with `place`, unless that is empty.
-    explicit Console(bool isJson, QString place = {});
+    explicit Console(bool isJson);
 
     [[nodiscard]] bool isJson() const { return m_isJson; }
 
@@ -47,7 +46,6 @@ public:
 private:
     mutable int m_outputError = 0;
     bool m_isJson;
-    QString m_place;
 
     bool m_isTerminal;
 };

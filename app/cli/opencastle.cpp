@@ -3,8 +3,7 @@
 #include "app/cli/opencastle.h"
 
 #include "app/cli/secretinput.h"
-#include "backends/engine/keystores.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/core/keystores.h"
 #include "backends/opening/lab/rehearsal.h"
 #include "backends/opening/opensite.h"
 #include "model/base/text.h"
@@ -21,11 +20,11 @@ namespace {
 /// A replica has rules of its own, which the file's findings do not show.
 Result<void> takeToProvider(const Arguments &arguments, OpenedCastle &opened)
 {
-    const auto there = checkedCastleAt(opened.castle, arguments.provider);
+    const auto there = checkedCastleAt(opened.castle, arguments.target.provider);
     if (!there) {
         return std::unexpected(there.error());
     }
-    if (!arguments.provider.isEmpty() && there->providers.size() > 1) {
+    if (!arguments.target.provider.isEmpty() && there->providers.size() > 1) {
         return failure(ErrorCode::InvalidInput,
             Text::tr("the castle spans %1, and a command works on all of it; leave --provider out")
                 .arg(there->providers.keys().join(u", ")));
@@ -38,6 +37,27 @@ Result<void> takeToProvider(const Arguments &arguments, OpenedCastle &opened)
     }
     opened.castle = *there;
     return {};
+}
+
+Async<SitePointer> openAtTarget(
+    Arguments arguments, OpenedCastle opened, Reach reach, std::stop_token stop)
+{
+    const auto keys = takeToProvider(arguments, opened).and_then([&arguments] {
+        return arguments.target.isLab() ? Result<std::shared_ptr<KeyStore>>()
+                                        : openKeyStore(arguments);
+    });
+    if (!keys) {
+        co_return std::unexpected(keys.error());
+    }
+    const SiteRequest request {opened.castle,
+        arguments.target,
+        opened.document.fileName(),
+        opened.document.text(),
+        *keys,
+        arguments.keys,
+        ProviderLogins(askCode),
+        arguments.speed};
+    co_return co_await castello::openSite(request, reach, stop);
 }
 
 } // namespace
@@ -64,7 +84,7 @@ Result<std::shared_ptr<KeyStore>> openKeyStore(const Arguments &arguments)
 
 Async<ImportAccess> openImportAccess(Arguments arguments, std::stop_token stop)
 {
-    if (arguments.isLab()) {
+    if (arguments.target.isLab()) {
         CASTELLO_CO_TRY(lab, openLabAccess(stop));
         const ImportAccess access {lab.keys, lab.addresses, lab.addedCertificateNames};
         co_return access;
@@ -78,18 +98,7 @@ Async<ImportAccess> openImportAccess(Arguments arguments, std::stop_token stop)
 
 Async<SitePointer> openSite(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
-    if (const auto taken = takeToProvider(arguments, opened); !taken) {
-        co_return std::unexpected(taken.error());
-    }
-    if (arguments.isLab()) {
-        co_return co_await openRehearsal(opened.castle, arguments.speed, stop);
-    }
-    const auto keys = openKeyStore(arguments);
-    if (!keys) {
-        co_return std::unexpected(keys.error());
-    }
-    co_return co_await openRealSite(
-        opened.castle, opened.document.fileName(), *keys, ProviderLogins(askCode), stop);
+    return openAtTarget(std::move(arguments), std::move(opened), Reach::Providers, std::move(stop));
 }
 
 Async<SitePointer> openLivingCastle(
@@ -104,21 +113,9 @@ Async<SitePointer> openLivingCastle(
 
 Async<SitePointer> openFiles(Arguments arguments, OpenedCastle opened, std::stop_token stop)
 {
-    if (const auto taken = takeToProvider(arguments, opened); !taken) {
-        co_return std::unexpected(taken.error());
-    }
-    if (arguments.isLab() || hasAssignedAddresses(opened.castle)) {
-        co_return co_await openSite(arguments, opened, stop);
-    }
-    const auto keys = openKeyStore(arguments);
-    if (!keys) {
-        co_return std::unexpected(keys.error());
-    }
-    if (arguments.command == u"upkeep") { // which commits the list of volumes
-        co_return co_await openWithRepositories(
-            opened.castle, opened.document.fileName(), *keys, stop);
-    }
-    co_return openWithoutProviders(opened.castle, opened.document.fileName(), *keys);
+    // Upkeep commits the list of volumes.
+    const Reach reach = arguments.command == u"upkeep" ? Reach::Repositories : Reach::Files;
+    return openAtTarget(std::move(arguments), std::move(opened), reach, std::move(stop));
 }
 
 } // namespace castello::cli

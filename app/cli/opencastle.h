@@ -6,7 +6,7 @@
 #include "app/cli/console.h"
 #include "app/import/importjob.h"
 #include "backends/async/async.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/document/castledocument.h"
 #include "model/plan/plan.h"
 

@@ -4,13 +4,11 @@
 
 #include "app/cli/progress.h"
 #include "app/cli/showplan.h"
-#include "backends/engine/site.h"
-#include "backends/engine/verify.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/plan/diagnosis.h"
 #include "model/plan/planjson.h"
 #include "model/plan/plansummary.h"
-#include "model/plan/volumesteps.h"
 
 #include <QJsonArray>
 
@@ -21,26 +19,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Whether the person wants it. Destroying asks for the castle's name, deploying for a yes.
-Result<void> askConsent(
-    const Site &site, const Plan &plan, const Consent &given, const Console &console)
+Result<void> askConsent(const Site &site, const Plan &plan, const Console &console)
 {
-    const bool isDestroy = plan.purpose == Plan::Purpose::Destroy;
-    if (auto may = requireUnprotected(site.castle, plan); !may) {
-        return may;
-    }
-    if (auto may = requireAcceptedLosses(plan); !may) {
-        return may;
-    }
-    if (given.plan && !staysWithin(plan, *given.plan)) {
-        return failure(ErrorCode::Conflict,
-            Text::tr(
-                "the castle or the cluster has changed since the plan was made, and more would "
-                "have to be done; nothing was done. Review what is planned now, and plan again"));
-    }
-    if (given.toAnything || given.plan || plan.onlyListsVolumes()) {
-        return {};
-    }
-    return isDestroy
+    return plan.purpose == Plan::Purpose::Destroy
         ? console.confirm(std::ranges::contains(plan.steps, StepKind::BackUpVolumes, &Step::kind)
                   ? Text::tr("Everything on these machines but the volumes will be lost. Type the "
                              "castle's name to go ahead:")
@@ -58,14 +39,16 @@ void reportWarnings(const RunOutcome &outcome, const Plan &plan, const Console &
     }
 }
 
-void reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &console)
+void reportFailures(const RunOutcome &outcome, const PlannedWorld &planned, const Console &console)
 {
+    const Plan &plan = planned.plan;
     for (const auto &[id, error] : outcome.rootFailures) {
         const Step *step = plan.findStep(id);
         console.note(u"castello: %1: %2"_s.arg(step ? title(*step) : id, error.toString()));
-        if (const auto diagnosis = step ? diagnose(*step, error) : std::nullopt) {
+        if (const auto diagnosis
+            = step ? diagnose(*step, error, planned.cluster->site->scope) : std::nullopt) {
             console.note(Text::tr("    most likely: %1 %2", "cause, remedy")
-                    .arg(diagnosis->cause, diagnosis->remedy));
+                    .arg(diagnosis->cause, diagnosis->remedy.toString()));
         }
     }
     console.note(outcome.wasCancelled
@@ -79,77 +62,82 @@ void reportFailures(const RunOutcome &outcome, const Plan &plan, const Console &
                   .arg(outcome.notDone.size()));
 }
 
-Async<int> verify(
-    SitePointer site, Plan done, Journal *journal, const Console *console, std::stop_token stop)
+Result<int> reportVerification(const Verification &found, const Console &console)
 {
-    CASTELLO_CO_TRY(found, verifyAndNote(site, done, journal, stop));
+    const Plan &plan = found.now.plan;
     for (const QString &leftover : found.leftovers) {
-        console->note(Text::tr("left over: %1").arg(leftover));
+        console.note(Text::tr("left over: %1").arg(leftover));
     }
-    if (!found.now.plan.isEmpty()) {
-        showPlan(*console, found.now.plan);
+    if (!plan.isEmpty()) {
+        showPlan(console, plan);
     }
     if (!found.isGood()) {
-        co_return failure(ErrorCode::Unexpected, found.objection);
+        return failure(ErrorCode::Unexpected, found.objection);
     }
-    console->print(done.purpose == Plan::Purpose::Deploy
-            ? Text::tr("Done: all machines are ready (%1). “castello kubeconfig FILE” prints "
-                       "what kubectl needs.")
-                  .arg(found.now.plan.machines.size())
+    const Remedy access(Text::tr("To get the configuration for kubectl, run"),
+        found.now.cluster->suggest(Suggestion::Kubeconfig));
+    console.print(plan.purpose == Plan::Purpose::Deploy
+            ? access.after(Text::tr("Done: all machines are ready (%1).").arg(plan.machines.size()))
             : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "
                        "stay for the next time.")
-                  .arg(site->castle.name));
-    co_return 0;
+                  .arg(found.now.cluster->castle.name));
+    return 0;
 }
 
 } // namespace
 
-Async<bool> runShown(PlannedWorld planned,
-    std::shared_ptr<Journal> journal,
-    const Console *console,
-    std::stop_token stop)
+WorkflowView consoleView(const Console *console)
 {
-    Progress progress(console, planned.plan);
-    const RunEventSink sink = [&progress](const RunEvent &event) { progress.handle(event); };
-    CASTELLO_CO_TRY(outcome, carryOut(planned.cluster, journal, planned.plan, sink, stop));
-    reportWarnings(outcome, planned.plan, *console);
-    if (!outcome.isComplete()) {
-        reportFailures(outcome, planned.plan, *console);
-    }
-    co_return outcome.isComplete();
+    struct Shown
+    {
+        PlannedWorld planned;
+        std::optional<Progress> progress;
+    };
+    const auto shown = std::make_shared<Shown>();
+    WorkflowView view;
+    view.runBegins = [=](const PlannedWorld &planned) {
+        shown->planned = planned;
+        shown->progress.emplace(console, planned.plan);
+    };
+    view.onEvent = [=](const RunEvent &event) { shown->progress->handle(event); };
+    view.runEnded = [=](const RunOutcome &outcome) {
+        reportWarnings(outcome, shown->planned.plan, *console);
+        if (!outcome.isComplete()) {
+            reportFailures(outcome, shown->planned, *console);
+        }
+    };
+    view.say = [=](const QString &line) { console->note(line); };
+    return view;
 }
 
 Async<int> runSite(SitePointer site,
-    Plan::Purpose purpose,
-    Consent given,
+    DeployOptions options,
+    bool isConfirmed,
     const Console *console,
     std::stop_token stop)
 {
-    const auto journal = takeJournal(*site);
-    if (!journal) {
-        co_return std::unexpected(journal.error());
+    DeployWorkflow workflow(site, options);
+    const Plan &plan = workflow.planned.plan;
+    WorkflowView view = consoleView(console);
+    view.showProposal = [&] {
+        showPlan(*console, plan);
+        if (!plan.isEmpty()) {
+            console->print(summarySentences(plan, site->castle).join(u'\n'));
+        }
+    };
+    if (!isConfirmed) {
+        view.confirm = [&] { return askConsent(*site, plan, *console); };
     }
-    CASTELLO_CO_TRY(planned, makePlan(site, purpose, stop));
-    if (given.toNoBackup) {
-        planned.plan = withoutData(planned.plan);
-    }
-    planned.plan.allowsDataLoss = given.toDataLoss;
-    showPlan(*console, planned.plan);
-    if (planned.plan.isEmpty()) {
-        console->printJson(planToJson(planned.plan));
+    CASTELLO_CO_TRY(end, workflow.perform(view, stop));
+    if (end == Workflow::End::NothingToDo) {
+        console->printJson(planToJson(plan));
         co_return 0;
     }
-    console->print(summarySentences(planned.plan, site->castle).join(u'\n'));
-    if (const auto consent = askConsent(*site, planned.plan, given, *console); !consent) {
-        co_return std::unexpected(consent.error());
-    }
-    CASTELLO_CO_TRY(isComplete, runShown(planned, *journal, console, stop));
-    if (!isComplete) {
+    if (end == Workflow::End::Incomplete) {
         co_return 1;
     }
-    CASTELLO_CO_TRY(
-        code, verify(planned.cluster->site, planned.plan, journal->get(), console, stop));
-    co_return code;
+    co_return workflow.verification.and_then(
+        [console](const Verification &found) { return reportVerification(found, *console); });
 }
 
 } // namespace castello::cli

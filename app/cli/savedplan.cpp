@@ -22,9 +22,11 @@ QJsonObject purposeOf(const CastleDocument &document, const Arguments &arguments
 {
     const QByteArray digest
         = QCryptographicHash::hash(document.text(), QCryptographicHash::Sha256).toHex();
-    const QString place = arguments.isLab() ? u"lab"_s : u"providers"_s;
+    const QString place = arguments.target.isLab() ? u"lab"_s : u"providers"_s;
     return {{u"castle"_s, QString::fromLatin1(digest)},
-        {u"place"_s, arguments.provider.isEmpty() ? place : place + u'/' + arguments.provider}};
+        {u"place"_s,
+            arguments.target.provider.isEmpty() ? place
+                                                : place + u'/' + arguments.target.provider}};
 }
 
 } // namespace
@@ -52,7 +54,7 @@ Result<Plan> readSavedPlan(
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
         return failure(ErrorCode::NotFound,
-            Text::tr("the plan %1 cannot be read (%2); “castello plan FILE --out %1” makes it")
+            Text::tr("the plan %1 cannot be read (%2); the plan command writes it with --out")
                 .arg(path, file.errorString()));
     }
     const QJsonObject saved = QJsonDocument::fromJson(file.readAll()).object();

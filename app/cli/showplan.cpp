@@ -113,7 +113,7 @@ void showPlan(const Console &console, const Plan &plan)
     }
     showFiles(console, plan.files);
     showFlux(console, plan.steps);
-    for (const QString &note : plan.notes) {
+    for (const QString &note : plan.noteTexts()) {
         console.print(Text::tr("note: %1").arg(note));
     }
 }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/showport.h"
 
-#include "backends/engine/files/sitesecrets.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "model/base/text.h"
 
 #include <QFileInfo>

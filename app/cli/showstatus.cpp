@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/showstatus.h"
 
-#include "backends/engine/castleage.h"
-#include "backends/engine/lease.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/castleage.h"
+#include "backends/engine/core/lease.h"
+#include "backends/engine/core/site.h"
 #include "backends/engine/upkeep/publishedversions.h"
 #include "model/base/text.h"
 #include "model/plan/planjson.h"
@@ -171,7 +171,7 @@ QJsonArray showFluxParts(const Console &console, const QList<ObservedKustomizati
     return shown;
 }
 
-void showStatus(const Console &console, const Cluster &cluster)
+void showStatus(const Console &console, const Cluster &cluster, const Target &target)
 {
     const Site &site = *cluster.site;
     const ObservedWorld &world = cluster.world;
@@ -185,8 +185,8 @@ void showStatus(const Console &console, const Cluster &cluster)
     }
     console.print(Text::tr("%1 on %2: %3 of %4 machines Ready")
             .arg(site.castle.name,
-                site.isLab ? Text::tr("the lab (simulated)")
-                           : site.castle.providers.keys().join(u", "_s))
+                target.isLab() ? Text::tr("the lab (simulated)")
+                               : site.castle.providers.keys().join(u", "_s))
             .arg(ready)
             .arg(cluster.machines.size()));
     for (const Row &row : rows) {
@@ -218,12 +218,13 @@ void showStatus(const Console &console, const Cluster &cluster)
     }
     QJsonArray disputed;
     for (const DisputedVm &vm : ownership.disputed) {
+        const QString reason = adoptionRemedy(vm, site.scope).after(vm.reason);
         console.print(Text::tr("  not touched: VM %1 (%2) on %3: %4")
-                .arg(vm.vm.id, vm.vm.name, vm.vm.host.toString(), vm.reason));
-        disputed.append(QJsonObject {{u"vmid"_s, idToJson(vm.vm.id)}, {u"reason"_s, vm.reason}});
+                .arg(vm.vm.id, vm.vm.name, vm.vm.host.toString(), reason));
+        disputed.append(QJsonObject {{u"vmid"_s, idToJson(vm.vm.id)}, {u"reason"_s, reason}});
     }
     console.printJson({{u"castle"_s, site.castle.name},
-        {u"lab"_s, site.isLab},
+        {u"lab"_s, target.isLab()},
         {u"livesUntil"_s, end ? end->toString(Qt::ISODate) : QJsonValue()},
         {u"machines"_s, machines},
         {u"flux"_s, flux},

@@ -3,7 +3,8 @@
 #pragma once
 
 #include "app/cli/console.h"
-#include "backends/engine/cluster.h"
+#include "backends/engine/core/cluster.h"
+#include "backends/opening/target.h"
 
 #include <QJsonArray>
 
@@ -11,7 +12,7 @@ namespace castello::cli {
 
 /// One line a machine: those that the castle asks for, then ours that it does not, then what is in
 /// dispute.
-void showStatus(const Console &console, const Cluster &cluster);
+void showStatus(const Console &console, const Cluster &cluster, const Target &target);
 
 /// What Flux has brought about, a line each; returns the same for --json.
 QJsonArray showFluxParts(const Console &console, const QList<ObservedKustomization> &parts);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/writefiles.h"
 
-#include "backends/engine/files/generate.h"
+#include "backends/engine/export/generate.h"
 
 #include <QCoreApplication>
 

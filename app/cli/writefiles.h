@@ -3,8 +3,8 @@
 #pragma once
 
 #include "app/cli/console.h"
-#include "backends/engine/files/generatedfolder.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/generatedfolder.h"
+#include "backends/engine/core/site.h"
 
 namespace castello::cli {
 

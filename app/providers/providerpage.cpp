@@ -53,7 +53,7 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path, Provi
     if (kind != ItemKind::Machine && kind != ItemKind::Host) {
         return failure(ErrorCode::InvalidInput, Text::tr("Select a machine or a host first"));
     }
-    if (workspace.run.place() == Place::Lab) {
+    if (workspace.access.place() == Place::Lab) {
         return failure(ErrorCode::NotFound,
             Text::tr("The lab has no web interface; switch to the castle's own providers"));
     }

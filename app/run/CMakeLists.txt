@@ -3,7 +3,6 @@
 target_sources(castello_window PRIVATE
     codeprompt.cpp
     consentdialog.cpp
-    deployedsnapshot.cpp
     drilljob.cpp
     enginejobs.cpp
     enginethread.cpp
@@ -11,6 +10,7 @@ target_sources(castello_window PRIVATE
     monitor/castlemonitor.cpp
     monitor/eventsmodel.cpp
     monitor/healthmodel.cpp
+    monitor/worldpoller.cpp
     passphraseprompt.cpp
     portdialog.cpp
     quietlook.cpp
@@ -18,4 +18,5 @@ target_sources(castello_window PRIVATE
     runjobs.cpp
     runreport.cpp
     sidejob.cpp
+    siteaccess.cpp
 )

@@ -84,7 +84,7 @@ void ConsentDialog::addHead(const Castle &castle, double clockFactor)
                           .arg(where, time),
         u"muted"_s)
         ->setObjectName(u"consentPlace"_s);
-    for (const QString &note : std::as_const(m_plan.notes)) {
+    for (const QString &note : m_plan.noteTexts()) {
         addLabel(m_column, note.left(1).toUpper() + note.mid(1), u"muted"_s);
     }
 }

@@ -3,13 +3,13 @@
 #include "app/run/drilljob.h"
 
 #include "backends/async/clock.h"
-#include "backends/engine/engine.h"
-#include "backends/engine/etcd/recovery.h"
-#include "backends/engine/folders.h"
-#include "backends/engine/observer.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/recovery.h"
+#include "backends/engine/workflow/engine.h"
 #include "backends/lab/client/labcontrol.h"
 #include "backends/lab/client/labpaths.h"
+#include "backends/opening/target.h"
 #include "model/base/text.h"
 
 #include <QJsonArray>
@@ -21,13 +21,18 @@ using namespace std::chrono_literals;
 
 namespace {
 
-Async<void> recoverLater(
-    SitePointer site, QString snapshot, std::chrono::seconds delay, std::stop_token stop)
+/// `noRun` keeps other runs out until the recovery takes the journal itself.
+Async<void> recoverLater(SitePointer site,
+    std::shared_ptr<Journal> noRun,
+    QString snapshot,
+    std::chrono::seconds delay,
+    std::stop_token stop)
 {
     CASTELLO_CO_CHECK(site->clock->sleepFor(delay, stop));
-    CASTELLO_CO_TRY(recovery, proposeRecovery(site, snapshot, stop));
-    const std::function<void(const QString &)> unheard = [](const QString &) { };
-    co_return co_await recoverEtcd(recovery, unheard, stop);
+    noRun.reset();
+    RecoveryWorkflow recovery(site, snapshot);
+    CASTELLO_CO_CHECK(recovery.perform(WorkflowView(), stop));
+    co_return {};
 }
 
 /// Whichever of two fails first ends the other.
@@ -82,8 +87,7 @@ Async<void> runRecoveryDrill(SitePointer site,
     std::function<void(const Vitals &)> tell,
     std::stop_token stop)
 {
-    Q_ASSERT(site->isLab);
-    const auto noRun = takeJournal(*site);
+    auto noRun = takeJournal(*site);
     if (!noRun) {
         co_return std::unexpected(noRun.error());
     }
@@ -94,7 +98,9 @@ Async<void> runRecoveryDrill(SitePointer site,
     const std::stop_callback link(stop, [&both] { both.request_stop(); });
     auto watching = endingOnFailure(runDrill(order, tell, both.get_token()), both);
     const auto recovered = co_await endingOnFailure(
-        recoverLater(site, kept.backup.path, order.drill.duration, both.get_token()), both);
+        recoverLater(
+            site, *std::move(noRun), kept.backup.path, order.drill.duration, both.get_token()),
+        both);
     const auto watched = co_await std::move(watching);
     co_return recovered || recovered.error().code == ErrorCode::Cancelled ? watched : recovered;
 }

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/engine.h"
-#include "backends/engine/files/generate.h"
+#include "backends/engine/export/generate.h"
 #include "backends/engine/flux/fluxcontrol.h"
-#include "backends/engine/verify.h"
-#include "backends/providers/providerlogins.h"
-#include "backends/secrets/keystores/keystore.h"
+#include "backends/engine/workflow/engine.h"
+#include "backends/engine/workflow/verify.h"
+#include "backends/opening/opensite.h"
 #include "qml/workspace/livestate.h"
 
 #include <functional>
@@ -16,26 +15,6 @@
 /// run in the engine's thread and take and return plain values.
 
 namespace castello {
-
-/// Where the castle that is open is deployed to.
-enum class Place {
-    Lab, ///< rehearsal: the simulated data centre on this computer
-    Providers, ///< the castle's own providers: real hardware
-};
-
-/// The castle, and where it is or shall be.
-struct JobSite
-{
-    Castle castle;
-    Place place = Place::Lab;
-    double speed = 20; ///< of the lab
-    QString file; ///< the path of the castle file
-    std::shared_ptr<KeyStore> keys; ///< used in the engine's thread only
-    ProviderLogins logins {}; ///< the same
-
-    /// As Site::providerArgument.
-    [[nodiscard]] QString providerArgument() const;
-};
 
 /// What a job tells while it is on; called in the engine's thread.
 struct JobListener
@@ -57,30 +36,30 @@ struct RunResult
 {
     bool isLabGone = false; ///< the lab's process ended while the run was on
     std::optional<RunOutcome> outcome; ///< not set = nothing was done: the world had changed
-    std::optional<Verification> verification; ///< after a complete run
-    std::optional<Error> notVerified; ///< why the world could not be read back
+    Result<Verification> verification; ///< after a complete run
     std::optional<PlanResult> now; ///< the world when it ended, and what would be to do
 };
 
-/// Never starts the lab. Errors: NotFound (it does not run), and as openRealSite.
-[[nodiscard]] Async<SitePointer> openLivingSite(JobSite job, std::stop_token stop);
+/// Never starts the lab. Errors: NotFound (it does not run), and as openSite.
+[[nodiscard]] Async<SitePointer> openLivingSite(
+    SiteRequest job, std::stop_token stop, Reach reach = Reach::Providers);
 
 /// Whether every VM was read so lately that only differences need be.
 [[nodiscard]] bool isFresh(const WorldView &view);
 
 /// Looks at the world. Never starts the lab: nothing is what one that does not run holds. With an
 /// earlier look at the same castle only what differs is read, see observe, and every VM every
-/// ten minutes. Errors: as openRealSite and observe.
+/// ten minutes. Errors: as openSite and observe.
 [[nodiscard]] Async<std::optional<WorldView>> lookAround(
-    JobSite job, std::optional<WorldView> before, std::stop_token stop);
+    SiteRequest job, std::optional<WorldView> before, std::stop_token stop);
 
-/// Errors: as openRealSite, openRehearsal and planAndCheck.
-[[nodiscard]] Async<PlanResult> planJob(JobSite job, Plan::Purpose purpose, std::stop_token stop);
+/// Errors: as openSite and planAndCheck.
+[[nodiscard]] Async<PlanResult> planJob(
+    SiteRequest job, Plan::Purpose purpose, std::stop_token stop);
 
-/// Takes the journal, plans again, and runs when that stays within the plan that the person saw;
-/// then reads back. `hold` pauses it; used in the engine's thread only. Errors, with nothing done:
-/// also those of takeJournal and carryOut.
-[[nodiscard]] Async<RunResult> runJob(JobSite job,
+/// Runs the deploy workflow for a plan that the user has confirmed. `hold` pauses it, and is used
+/// in the engine's thread only. Errors, with nothing done: also those of Workflow::perform.
+[[nodiscard]] Async<RunResult> runJob(SiteRequest job,
     Plan plan,
     JobListener listener,
     std::shared_ptr<RunHold> hold,
@@ -88,14 +67,14 @@ struct RunResult
 
 /// Never starts the lab: what it knew is gone with it. Errors: NotFound (no secrets yet), and as
 /// revealFiles.
-[[nodiscard]] Async<QList<GeneratedFile>> revealJob(JobSite job, std::stop_token stop);
+[[nodiscard]] Async<QList<GeneratedFile>> revealJob(SiteRequest job, std::stop_token stop);
 
 /// The same of administratorKubeconfig.
-[[nodiscard]] Async<QByteArray> kubeconfigJob(JobSite job, std::stop_token stop);
+[[nodiscard]] Async<QByteArray> kubeconfigJob(SiteRequest job, std::stop_token stop);
 
 /// Steers Flux; `part` as orderFlux, which says the errors, too.
 [[nodiscard]] Async<QList<ObservedKustomization>> fluxJob(
-    JobSite job, FluxOrder order, QString part, std::stop_token stop);
+    SiteRequest job, FluxOrder order, QString part, std::stop_token stop);
 
 /// Takes all machines out of the lab, whosever they are; nothing when it does not run. Errors: as
 /// LabClient::reset, Timeout (it does not answer).

@@ -40,8 +40,8 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
 void tellUnverified(RunReport &report, const RunResult &result)
 {
     report.summary = Text::tr("All steps are done, but verification failed.");
-    if (result.notVerified) {
-        report.remains = result.notVerified->toString();
+    if (!result.verification) {
+        report.remains = result.verification.error().toString();
         report.remedy = Text::tr("Plan again: the new plan says what is still to do.");
         return;
     }
@@ -71,7 +71,7 @@ void tellCancelled(RunReport &report)
         : Text::tr("Resume continues from here.");
 }
 
-void tellFailed(RunReport &report)
+void tellFailed(RunReport &report, const CommandScope &scope)
 {
     QStringList failures;
     bool isUnreachable = false;
@@ -79,9 +79,11 @@ void tellFailed(RunReport &report)
         const Step *step = report.plan.findStep(id);
         failures.append(step ? u"%1: %2"_s.arg(title(*step), error.toString()) : error.toString());
         isUnreachable = isUnreachable || error.code == ErrorCode::Unreachable;
-        if (const auto diagnosis = step ? diagnose(*step, error) : std::nullopt) {
+        report.command = report.command ? report.command : error.remedy.command;
+        if (const auto diagnosis = step ? diagnose(*step, error, scope) : std::nullopt) {
+            report.command = report.command ? report.command : diagnosis->remedy.command;
             failures.append(Text::tr("Most likely: %1 %2", "cause, remedy")
-                    .arg(diagnosis->cause, diagnosis->remedy));
+                    .arg(diagnosis->cause, diagnosis->remedy.toString()));
         }
     }
     report.summary = failures.join(u'\n');
@@ -118,13 +120,13 @@ void tellLabGone(RunReport &report)
 
 } // namespace
 
-RunReport reportOn(const Plan &plan, const RunResult &result, Place place)
+RunReport reportOn(const Plan &plan, const RunResult &result, const SiteRequest &site)
 {
     RunReport report;
     report.plan = plan;
     report.outcome = *result.outcome;
     if (report.outcome.isComplete() && result.verification && result.verification->isGood()) {
-        tellComplete(report, result, place);
+        tellComplete(report, result, site.target.place);
     } else if (report.outcome.isComplete()) {
         tellUnverified(report, result);
     } else if (result.isLabGone) {
@@ -132,7 +134,7 @@ RunReport reportOn(const Plan &plan, const RunResult &result, Place place)
     } else if (report.outcome.wasCancelled && report.outcome.rootFailures.isEmpty()) {
         tellCancelled(report);
     } else {
-        tellFailed(report);
+        tellFailed(report, site.scope());
     }
     addWarnings(report);
     return report;
@@ -147,6 +149,7 @@ RunReport reportOn(const Plan &plan, const Error &error)
     report.summary = report.kind == RunReport::Kind::Cancelled
         ? Text::tr("You cancelled before anything was done.")
         : error.toString();
+    report.command = error.remedy.command;
     report.remains = Text::tr("Nothing was done.");
     report.remedy = report.kind == RunReport::Kind::Cancelled
         ? Text::tr("Plan again when you are ready.")

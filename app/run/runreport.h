@@ -16,10 +16,12 @@ struct RunReport
     QString summary; ///< translated: what happened
     QString remains; ///< translated: what is left to do, and warnings; empty when nothing is
     QString remedy; ///< translated: what the person should do next
+    std::optional<SuggestedCommand> command; ///< the first one that the texts suggest
 };
 
 /// Of a run that was begun. Precondition: the result has an outcome.
-[[nodiscard]] RunReport reportOn(const Plan &plan, const RunResult &result, Place place);
+[[nodiscard]] RunReport reportOn(
+    const Plan &plan, const RunResult &result, const SiteRequest &site);
 /// Of a run that could not even begin, or whose journal could not be written.
 [[nodiscard]] RunReport reportOn(const Plan &plan, const Error &error);
 /// Of a plan that the world does not allow any more.

@@ -4,7 +4,6 @@
 
 #include "app/run/enginethread.h"
 #include "app/run/runcontroller.h"
-#include "backends/engine/errorsat.h"
 
 namespace castello {
 
@@ -39,13 +38,9 @@ public:
     using SiteWork = std::function<Async<T>(SitePointer, std::stop_token)>;
     /// The same where the castle lives. Errors: also those of openLivingSite.
     template <class T>
-    void startAt(JobSite job, SiteWork<T> work, std::function<void(Result<T>)> then)
+    void startAt(SiteRequest job, SiteWork<T> work, std::function<void(Result<T>)> then)
     {
-        start<T>(
-            [=](const std::stop_token &stop) {
-                return withErrorsAt(job.providerArgument(), atSite<T>(job, work, stop));
-            },
-            then);
+        start<T>([=](const std::stop_token &stop) { return atSite<T>(job, work, stop); }, then);
     }
 
     /// For the work that is started next: what it calls over there, `handler` gets here.
@@ -72,7 +67,7 @@ private:
     };
 
     template <class T>
-    static Async<T> atSite(JobSite job, SiteWork<T> work, std::stop_token stop)
+    static Async<T> atSite(SiteRequest job, SiteWork<T> work, std::stop_token stop)
     {
         CASTELLO_CO_TRY(site, openLivingSite(job, stop));
         co_return co_await work(site, stop);

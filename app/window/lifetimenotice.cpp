@@ -37,7 +37,7 @@ void LifetimeNotice::follow()
 {
     const auto &world = m_workspace->live.world();
     const auto end = world && world->bornAt
-        ? endOfLife(m_workspace->run.castle(), *world->bornAt, world->speed)
+        ? endOfLife(m_workspace->access.castle(), *world->bornAt, world->speed)
         : std::nullopt;
     m_next.stop();
     if (!end) {
@@ -68,7 +68,7 @@ void LifetimeNotice::tell(const QDateTime &end)
     }
     m_told = end;
     m_wasOver = isOver;
-    const QString name = m_workspace->run.castle().name;
+    const QString name = m_workspace->access.castle().name;
     const QString time = QLocale().toString(end.toLocalTime(), QLocale::ShortFormat);
     QString text = isOver ? tr("%1 expired on %2.").arg(name, time)
                           : tr("%1 expires on %2.").arg(name, time);
@@ -88,7 +88,7 @@ void LifetimeNotice::tell(const QDateTime &end)
 void LifetimeNotice::prolong()
 {
     const auto &world = m_workspace->live.world();
-    const Castle castle = m_workspace->run.castle();
+    const Castle castle = m_workspace->access.castle();
     if (!world || !world->bornAt || !castle.lifetime) {
         return;
     }

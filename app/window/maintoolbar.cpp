@@ -68,7 +68,7 @@ MainToolBar::MainToolBar(Workspace *workspace, const ActionRegistry *actions, QW
     destroy->defaultAction()->setIcon(icon(u"destroy"_s, IconTint::Error));
 
     connect(&workspace->session, &DocumentSession::documentChanged, this, &MainToolBar::showPlace);
-    connect(&workspace->run, &RunController::placeChanged, this, &MainToolBar::showPlace);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, &MainToolBar::showPlace);
     connect(&workspace->run, &RunController::activityChanged, this, &MainToolBar::showPlace);
     // Each is loud only where it has something to do.
     const auto showRoles = [workspace, deploy, destroy, showOnAccent] {
@@ -137,7 +137,7 @@ void MainToolBar::addPlaceSelector()
             showPlace();
             m_actions->action(u"castle.connect"_s)->trigger();
         } else {
-            m_workspace->run.setPlace(
+            m_workspace->access.setPlace(
                 Place(m_place->currentData().toInt()), m_place->currentData(kCloudRole).toString());
         }
     });
@@ -173,13 +173,13 @@ void MainToolBar::showPlace()
     m_place->setItemText(
         1, providers.isEmpty() ? tr("Providers: none yet") : providers.join(u", "_s));
     for (int row = 0; row < m_place->count(); ++row) {
-        if (m_place->itemData(row) == int(m_workspace->run.place())
-            && m_place->itemData(row, kCloudRole).toString() == m_workspace->run.cloud()) {
+        if (m_place->itemData(row) == int(m_workspace->access.place())
+            && m_place->itemData(row, kCloudRole).toString() == m_workspace->access.cloud()) {
             m_place->setCurrentIndex(row);
         }
     }
 
-    m_place->setItemData(1, m_workspace->run.obstacleAt(Place::Providers), Qt::ToolTipRole);
+    m_place->setItemData(1, m_workspace->access.obstacleAt(Place::Providers), Qt::ToolTipRole);
     m_place->setEnabled(!m_workspace->run.isBusy());
 }
 

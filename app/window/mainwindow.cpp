@@ -37,7 +37,7 @@
 #include "app/window/statusline.h"
 #include "app/window/welcome/welcomepage.h"
 #include "app/window/workbench.h"
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
 #include "model/providers/providerkind.h"
 #include "qml/canvas/models/examples.h"
 
@@ -295,13 +295,13 @@ void MainWindow::connectParts()
     connect(m_files, &FileCommands::closed, this, &MainWindow::showWelcome);
     const RunController *run = &m_workspace.run;
     connect(m_guard, &FileGuard::recovered, this, &MainWindow::offerToResume);
-    connect(run, &RunController::placeChanged, this, &MainWindow::offerToResume);
+    connect(&run->access(), &SiteAccess::placeChanged, this, &MainWindow::offerToResume);
     connect(m_files, &FileCommands::opened, this, &MainWindow::rememberCastle);
     connect(m_files, &FileCommands::saved, this, &MainWindow::rememberCastle);
     connect(m_files, &FileCommands::closed, this, &MainWindow::rememberCastle);
     connect(m_guard, &FileGuard::recovered, this, &MainWindow::rememberCastle);
-    connect(run, &RunController::placeChanged, this, &MainWindow::rememberCastle);
-    connect(run, &RunController::placeChanged, m_messages, [this] {
+    connect(&run->access(), &SiteAccess::placeChanged, this, &MainWindow::rememberCastle);
+    connect(&run->access(), &SiteAccess::placeChanged, m_messages, [this] {
         m_messages->dismiss(u"sampleBanner"_s); // which speaks of the lab
     });
     connect(run, &RunController::runStarted, this, &MainWindow::rememberCastle);
@@ -355,8 +355,8 @@ bool MainWindow::openLast()
     if (!QFileInfo::exists(last.file) || !openFile(last.file)) {
         return false;
     }
-    if (m_workspace.run.obstacleAt(last.place).isEmpty()) {
-        m_workspace.run.setPlace(last.place);
+    if (m_workspace.access.obstacleAt(last.place).isEmpty()) {
+        m_workspace.access.setPlace(last.place);
     }
     return true;
 }
@@ -366,7 +366,7 @@ void MainWindow::rememberCastle()
 {
     // The cloud is not remembered, and the machines at home shall not stand in for it.
     m_settings.setLastCastle({m_files->origin(),
-        m_workspace.run.cloud().isEmpty() ? m_workspace.run.place() : Place::Lab});
+        m_workspace.access.cloud().isEmpty() ? m_workspace.access.place() : Place::Lab});
 }
 
 Result<void> MainWindow::openFile(const QString &path)
@@ -474,14 +474,14 @@ void MainWindow::followPreferences()
     const Preferences preferences = m_settings.preferences();
     m_themes->follow();
     m_workbench->canvas()->viewModel()->viewport()->setWheelZooms(preferences.wheelZooms);
-    m_workspace.run.setSpeed(preferences.labSpeed);
-    m_workspace.run.setKeyStore(preferences.keyStore);
+    m_workspace.access.setSpeed(preferences.labSpeed);
+    m_workspace.access.setKeyStore(preferences.keyStore);
     m_guard->setAutosaveInterval(std::chrono::seconds(preferences.autosaveSeconds));
 }
 
 void MainWindow::offerToRehearse()
 {
-    m_workspace.run.setPlace(Place::Lab); // a sample is for nowhere else
+    m_workspace.access.setPlace(Place::Lab); // a sample is for nowhere else
     m_messages->post({u"sampleBanner"_s,
         Message::Kind::Information,
         tr("This is a sample. Press Deploy to rehearse it: nothing leaves this computer."),
@@ -502,7 +502,7 @@ void MainWindow::offerToResume()
                 : tr("The last run of this castle at its providers did not finish. Resume shows "
                      "what is left to do for the castle as it is now, asks, and does it."),
             {{u"resumeNow"_s, tr("Re&sume…"), [this, place] {
-                  m_workspace.run.setPlace(*place, m_workspace.run.cloud());
+                  m_workspace.access.setPlace(*place, m_workspace.access.cloud());
                   followMessage(u"run.resume"_s);
               }}}});
     }
@@ -550,7 +550,6 @@ void MainWindow::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::ActivationChange && m_guard != nullptr) {
         m_guard->handleActivation(isActiveWindow());
-        m_workspace.run.setActive(isActiveWindow());
         m_workspace.monitor.setActive(isActiveWindow());
     }
     QMainWindow::changeEvent(event);

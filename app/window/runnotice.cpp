@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/runnotice.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
+
 #include <utility>
 
 namespace castello {
@@ -69,6 +72,9 @@ void RunNotice::tell(const RunReport &report)
         const QString again = hasFailed ? tr("Re&try…") : tr("Re&sume…");
         actions.prepend({u"resumeNow"_s, again, [this] { Q_EMIT commandWanted(u"run.resume"_s); }});
     }
+    if (report.command) {
+        actions.append(actionFor(*report.command));
+    }
     m_isOld = kindOf(report.kind) == Message::Kind::Success;
     m_messages->post({kRunMessage,
         kindOf(report.kind),
@@ -98,7 +104,7 @@ void RunNotice::forget()
 void RunNotice::tellFailure(const Error &error)
 {
     m_isOld = error.code == ErrorCode::InvalidInput; // once the castle is another one
-    if (error.code == ErrorCode::Occupied && m_run->place() == Place::Lab) {
+    if (error.code == ErrorCode::Occupied && m_run->access().place() == Place::Lab) {
         m_messages->post({kRunMessage,
             Message::Kind::Error,
             tr("The lab still holds another rehearsal: %1").arg(error.toString()),
@@ -111,12 +117,30 @@ void RunNotice::tellFailure(const Error &error)
     m_messages->post({kRunMessage, Message::Kind::Error, error.toString(), remediesFor(error)});
 }
 
+MessageAction RunNotice::actionFor(const SuggestedCommand &command)
+{
+    if (command.kind == Suggestion::Health || command.kind == Suggestion::Events) {
+        const bool isHealth = command.kind == Suggestion::Health;
+        return {u"remedy"_s,
+            isHealth ? tr("Show &Health") : tr("Show &Events"),
+            [=, this] { Q_EMIT panelWanted(isHealth ? u"health"_s : u"events"_s); },
+            MessageAction::Then::Stay};
+    }
+    return {u"remedy"_s,
+        tr("Cop&y the command"),
+        [line = command.toString()] { QGuiApplication::clipboard()->setText(line); },
+        MessageAction::Then::Stay};
+}
+
 // Who cannot reach the provider, or is not let in, looks at the connection first.
 QList<MessageAction> RunNotice::remediesFor(const Error &error)
 {
+    if (error.remedy.command) {
+        return {actionFor(*error.remedy.command)};
+    }
     static const QList<ErrorCode> codes {
         ErrorCode::NotFound, ErrorCode::PermissionDenied, ErrorCode::Unreachable};
-    if (m_run->place() != Place::Providers || !codes.contains(error.code)) {
+    if (m_run->access().place() != Place::Providers || !codes.contains(error.code)) {
         return {};
     }
     return {{u"checkConnection"_s,

@@ -33,6 +33,8 @@ private:
     /// How it ended, in one sentence: the Run panel has every failure.
     [[nodiscard]] static QString headline(const RunReport &report);
     void tellFailure(const Error &error);
+    /// Opens the panel that shows the same as the command, or else copies the command.
+    [[nodiscard]] MessageAction actionFor(const SuggestedCommand &command);
     [[nodiscard]] QList<MessageAction> remediesFor(const Error &error);
 
     const RunController *m_run;

@@ -6,7 +6,7 @@
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
 #include "app/window/settings/settings.h"
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
 #include "backends/http/tlskeys.h"
 #include "backends/log/logfile.h"
 #include "backends/secrets/processsecurity.h"

@@ -116,8 +116,8 @@ void askAll(Workspace *workspace)
         machine.action = Action::Delete;
     }
     Q_EMIT workspace->run.consentWanted(plan);
-    Q_EMIT workspace->run.passphraseWanted();
-    Q_EMIT workspace->run.codeWanted(u"anna"_s, u"https://example.org"_s);
+    Q_EMIT workspace->access.passphrase.asked();
+    Q_EMIT workspace->access.codes.asked(u"anna"_s, u"https://example.org"_s);
 }
 
 void compareWithFile(MainWindow *window, const QString &folder)

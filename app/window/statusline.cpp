@@ -63,7 +63,10 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     connect(&workspace->live, &LiveState::worldChanged, this, &StatusLine::showWorld);
     connect(&workspace->live, &LiveState::troublesChanged, this, &StatusLine::showWorld);
     connect(&workspace->run, &RunController::activityChanged, this, &StatusLine::showWorld);
-    connect(&workspace->run, &RunController::placeChanged, this, &StatusLine::showWorld);
+    const WorldPoller *poller = &workspace->monitor.poller();
+    connect(poller, &WorldPoller::readingBegan, this, &StatusLine::showWorld);
+    connect(poller, &WorldPoller::looked, this, &StatusLine::showWorld);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, &StatusLine::showWorld);
     connect(&workspace->live, &LiveState::planChanged, this, &StatusLine::showPlan);
     connect(&workspace->live, &LiveState::planChanged, this, &StatusLine::showProblems);
     connect(
@@ -94,9 +97,9 @@ void StatusLine::offer(QAction *command)
 void StatusLine::showWorld()
 {
     const auto &view = m_workspace->live.world();
-    const QString place = m_workspace->run.place() == Place::Lab ? tr("Lab")
-        : !m_workspace->run.cloud().isEmpty()                    ? m_workspace->run.cloud()
-                                                                 : tr("Providers", "status bar");
+    const QString place = m_workspace->access.place() == Place::Lab ? tr("Lab")
+        : !m_workspace->access.cloud().isEmpty()                    ? m_workspace->access.cloud()
+                                                                    : tr("Providers", "status bar");
     QString state = tr("not checked yet");
     int total = 0;
     int ready = 0;
@@ -121,9 +124,7 @@ void StatusLine::showWorld()
     using Activity = RunController::Activity;
     switch (m_workspace->run.activity()) {
     case Activity::Idle:
-        break;
-    case Activity::Observing:
-        state = tr("refreshing…");
+        state = m_workspace->monitor.poller().isReading() ? tr("refreshing…") : state;
         break;
     case Activity::Planning:
         state = tr("planning…");

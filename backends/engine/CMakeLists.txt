@@ -2,61 +2,71 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_library(castello_engine)
 target_sources(castello_engine PRIVATE
-    adoption.cpp
-    castleage.cpp
-    cluster.cpp
-    engine.cpp
+    core/castleage.cpp
+    core/cluster.cpp
+    core/clusteraccess.cpp
+    core/filewriter.cpp
+    core/folders.cpp
+    core/generatedfolder.cpp
+    core/keystores.cpp
+    core/lease.cpp
+    core/locate.cpp
+    core/machinenetwork.cpp
+    core/site.cpp
+    core/verdict.cpp
+    core/waits.cpp
     etcd/etcdbackups.cpp
     etcd/etcdfile.cpp
     etcd/etcdkeeping.cpp
+    etcd/etcdsteps.cpp
     etcd/partfile.cpp
-    etcd/recovery.cpp
     etcd/recoverystate.cpp
-    executor.cpp
-    files/filewriter.cpp
-    files/generate.cpp
-    files/generatedfolder.cpp
-    files/infrastructure.cpp
-    files/ownfiles.cpp
-    files/registrylogins.cpp
-    files/rekey.cpp
-    files/sitesecrets.cpp
-    files/tofu.cpp
+    export/generate.cpp
+    export/tofu.cpp
+    export/tofustep.cpp
     flux/alerts.cpp
     flux/appsecrets.cpp
     flux/certificates.cpp
     flux/examination.cpp
+    flux/feature.cpp
     flux/fluxcomparison.cpp
     flux/fluxcontrol.cpp
-    flux/fluxkeys.cpp
+    flux/fluxrequests.cpp
     flux/fluxstate.cpp
+    flux/fluxsteps.cpp
     flux/ingresshosts.cpp
     flux/inventory.cpp
-    flux/longhorn.cpp
+    flux/longhornremoval.cpp
     flux/plantedsecrets.cpp
     flux/websites.cpp
     flux/workloads.cpp
-    folders.cpp
-    health/deathproof.cpp
     health/healthnews.cpp
     health/healthrecords.cpp
     health/healthwatch.cpp
     health/logreader.cpp
     health/lookout.cpp
-    health/operations.cpp
     health/podaccess.cpp
-    keystores.cpp
-    lease.cpp
-    machines/clusteraccess.cpp
     machines/configdrift.cpp
+    machines/controlplane.cpp
     machines/cutoffhosts.cpp
+    machines/extensions.cpp
+    machines/feature.cpp
+    machines/kubernetessteps.cpp
     machines/machineaddresses.cpp
-    machines/machinenetwork.cpp
+    machines/machineidentity.cpp
     machines/machineobserver.cpp
     machines/machinereadiness.cpp
-    machines/upgradeobserver.cpp
-    move.cpp
-    observer.cpp
+    machines/providersteps.cpp
+    machines/talossteps.cpp
+    observation/layerbelow.cpp
+    observation/observer.cpp
+    operations/adoption.cpp
+    operations/backupnow.cpp
+    operations/deathproof.cpp
+    operations/move.cpp
+    operations/operations.cpp
+    operations/recovery.cpp
+    operations/takeback.cpp
     preflight/addresscheck.cpp
     preflight/imagecheck.cpp
     preflight/preflight.cpp
@@ -64,43 +74,43 @@ target_sources(castello_engine PRIVATE
     preflight/vmchecks.cpp
     report/bugreport.cpp
     report/redaction.cpp
-    site.cpp
-    stepdurations.cpp
-    steps/controlplane.cpp
-    steps/etcdsnapshot.cpp
-    steps/etcdsteps.cpp
-    steps/extensions.cpp
-    steps/fluxrequests.cpp
-    steps/fluxsteps.cpp
-    steps/kubernetessteps.cpp
-    steps/kubernetesupgrade.cpp
-    steps/layerbelow.cpp
-    steps/longhornnodes.cpp
-    steps/longhornremoval.cpp
-    steps/machineidentity.cpp
-    steps/providersteps.cpp
-    steps/replicasteps.cpp
-    steps/secretsteps.cpp
-    steps/talossteps.cpp
-    steps/talosupgrade.cpp
-    steps/tofustep.cpp
-    steps/upgradewaits.cpp
-    steps/volumesteps.cpp
-    upkeep/exports.cpp
+    secrets/backupkeys.cpp
+    secrets/exports.cpp
+    secrets/fluxkeys.cpp
+    secrets/infrastructure.cpp
+    secrets/ownfiles.cpp
+    secrets/registrylogins.cpp
+    secrets/rekey.cpp
+    secrets/secretsteps.cpp
+    secrets/sitesecrets.cpp
+    upgrade/feature.cpp
+    upgrade/kubernetesupgrade.cpp
+    upgrade/talosupgrade.cpp
+    upgrade/upgradeobserver.cpp
+    upgrade/upgradewaits.cpp
     upkeep/publishedversions.cpp
     upkeep/upkeep.cpp
-    verdict.cpp
-    verify.cpp
-    volumes/backupnow.cpp
     volumes/backuptarget.cpp
     volumes/claims.cpp
+    volumes/feature.cpp
     volumes/lastbackup.cpp
+    volumes/longhorn.cpp
+    volumes/longhornnodes.cpp
     volumes/replicaobserver.cpp
+    volumes/replicasteps.cpp
     volumes/restore.cpp
-    volumes/takeback.cpp
     volumes/volumeaccess.cpp
     volumes/volumebackup.cpp
     volumes/volumeobserver.cpp
+    volumes/volumesteps.cpp
+    workflow/deployedsnapshot.cpp
+    workflow/deployworkflow.cpp
+    workflow/engine.cpp
+    workflow/executor.cpp
+    workflow/features.cpp
+    workflow/stepdurations.cpp
+    workflow/verify.cpp
+    workflow/workflow.cpp
 )
 target_link_libraries(castello_engine PUBLIC
     castello_flux castello_git castello_imagefactory castello_kubernetes castello_providers castello_run

@@ -4,9 +4,11 @@ castello_add_library(castello_opening)
 target_sources(castello_opening PRIVATE
     lab/furniture.cpp
     lab/rehearsal.cpp
+    lab/standins.cpp
     makesite.cpp
     openprovider.cpp
     opensite.cpp
+    target.cpp
     tokens.cpp
 )
 target_link_libraries(castello_opening PUBLIC

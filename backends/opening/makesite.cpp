@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/opening/makesite.h"
 
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
+#include "backends/git/knownhosts.h"
 #include "backends/log/logfile.h"
 #include "model/edit/alterations.h"
 #include "model/generate/flux/generateflux.h"
@@ -20,10 +21,14 @@ Result<std::shared_ptr<Site>> makeSite(const Castle &castle)
     site->castle = castle;
     site->castleId = castleIdOrRehearsalId(castle);
     site->contract = *contract;
-    site->stateFolder = journalFolderOf(castle, false);
+    site->stateFolder = journalFolderOf(castle);
+    site->operators = castle.secrets.operators;
+    site->clusterRecipient = castle.secrets.cluster;
+    site->knownHosts = [](const QString &url) { return knownHostLines(url); };
     site->fluxFolder = fluxFolder();
     if (const auto &infrastructure = castle.gitops.infrastructure) {
         site->infrastructure = WorkTree {{}, {infrastructure->remote, infrastructure->branch, {}}};
+        site->infrastructureName = infrastructure->remote;
     }
     if (hasFlux(castle)) {
         const GitRepository &workloads = *castle.gitops.workloads;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/providers/opening.h"
 
 /// What the real thing and its rehearsal are made of alike.

@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/opening/opensite.h"
 
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
+#include "backends/engine/core/locate.h"
+#include "backends/opening/lab/rehearsal.h"
 #include "backends/opening/makesite.h"
 #include "backends/opening/openprovider.h"
 #include "backends/opening/tokens.h"
 #include "model/base/text.h"
+#include "model/preview/preview.h"
 #include "model/providers/porting.h"
 
 #include <QCryptographicHash>
@@ -64,50 +67,49 @@ Result<std::shared_ptr<Site>> openFiles(
     });
 }
 
-} // namespace
-
-Result<SitePointer> openWithoutProviders(
-    const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)
+Async<std::shared_ptr<Site>> openRealSite(SiteRequest request, Reach reach, std::stop_token stop)
 {
-    return openFiles(castleAt(castle), file, std::move(keys));
-}
-
-Async<SitePointer> openWithRepositories(
-    Castle castle, QString file, std::shared_ptr<KeyStore> keys, std::stop_token stop)
-{
-    const auto opened = openFiles(castleAt(castle), file, std::move(keys));
-    if (!opened) {
-        co_return std::unexpected(opened.error());
+    const Castle &castle = request.castle;
+    const auto site = openFiles(castle, request.file, request.keys);
+    if (hasAssignedAddresses(castle)) {
+        reach = Reach::Providers;
     }
-    CASTELLO_CO_CHECK(findTokens(*opened, ProviderLogins(), stop));
-    co_return SitePointer(*opened);
-}
-
-Async<SitePointer> openRealSite(Castle castle,
-    QString file,
-    std::shared_ptr<KeyStore> keys,
-    ProviderLogins logins,
-    std::stop_token stop)
-{
-    castle = castleAt(castle);
-    const auto opened = openFiles(castle, file, keys);
-    if (!opened) {
-        co_return std::unexpected(opened.error());
+    if (!site || reach == Reach::Files) {
+        co_return site;
     }
-    const std::shared_ptr<Site> site = *opened;
     ProviderOpening opening
-        = openingAt(*site, cacheFor(imageFolder(), castle.sources.imageFactory));
-    opening.logins = logins;
-    for (const QString &key : castle.providers.keys()) {
+        = openingAt(**site, cacheFor(imageFolder(), castle.sources.imageFactory));
+    opening.logins = request.logins;
+    for (const QString &key : reach == Reach::Providers ? castle.providers.keys() : QStringList()) {
         opening.key = key;
         const auto provider = co_await openProvider(opening, stop);
         if (!provider) {
             co_return std::unexpected(Error(provider.error()).within(u"providers."_s + key));
         }
-        site->providers.insert(key, *provider);
+        (*site)->providers.insert(key, *provider);
     }
-    CASTELLO_CO_CHECK(findTokens(site, logins, stop));
+    CASTELLO_CO_CHECK(
+        findTokens(*site, reach == Reach::Providers ? request.logins : ProviderLogins(), stop));
     co_return site;
+}
+
+} // namespace
+
+CommandScope SiteRequest::scope() const
+{
+    return {file, target.toString(), target.isLab() ? QString() : keyStoreName};
+}
+
+Async<SitePointer> openSite(SiteRequest request, Reach reach, std::stop_token stop)
+{
+    request.castle = castleAt(request.castle);
+    auto opening = request.target.isLab() ? openRehearsal(request.castle, request.labSpeed, stop)
+                                          : openRealSite(request, reach, stop);
+    CASTELLO_CO_TRY(site, std::move(opening));
+    site->scope = request.scope();
+    site->preview
+        = [castle = request.castle, text = request.text] { return previewOf(castle, text).files; };
+    co_return SitePointer(site);
 }
 
 } // namespace castello

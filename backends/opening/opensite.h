@@ -2,38 +2,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/sitepointer.h"
+#include "backends/engine/core/sitepointer.h"
+#include "backends/opening/target.h"
 #include "backends/providers/providerlogins.h"
 #include "backends/secrets/keystores/keystore.h"
-#include "model/castle/castle.h"
 
 #include <memory>
-
-/// The real place where a castle lives; for its rehearsal see lab/rehearsal.h. Nothing is changed
-/// there by opening.
+#include <stop_token>
 
 namespace castello {
 
-/// For what follows from the castle's files and secrets alone: nothing is contacted, and there are
-/// no providers. `file` is the path of the castle file. Errors: InvalidInput (no identity of its
-/// own, contract).
-[[nodiscard]] Result<SitePointer> openWithoutProviders(
-    const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys);
+/// A castle and the target to open it at. It may be copied between threads.
+struct SiteRequest
+{
+    Castle castle {}; ///< as it is at the target: see castleAt
+    Target target {};
+    QString file {}; ///< the path of the castle file
+    QByteArray text {}; ///< the content of that file
+    std::shared_ptr<KeyStore> keys {}; ///< not needed for the lab
+    QString keyStoreName {}; ///< as `--keys` names that store
+    ProviderLogins logins {}; ///< for credentials that are passwords
+    std::optional<double> labSpeed {}; ///< nothing = the lab keeps its speed
 
-/// The same with the tokens of its Git repositories, for what commits files without a provider.
-/// Errors: also Cancelled.
-[[nodiscard]] Async<SitePointer> openWithRepositories(
-    Castle castle, QString file, std::shared_ptr<KeyStore> keys, std::stop_token stop);
+    [[nodiscard]] CommandScope scope() const;
+};
 
-/// The castle's own providers. `file` is the path of the castle file. Reads the credentials that
-/// the castle names from the key store; `logins` are for those that are passwords. Credentials that
-/// were never used are tried, and then belong to that server; without anybody there to ask that is
-/// PermissionDenied. Errors: InvalidInput (no identity of its own, contract, URL), those of
-/// findLogin and of what opens a provider.
-[[nodiscard]] Async<SitePointer> openRealSite(Castle castle,
-    QString file,
-    std::shared_ptr<KeyStore> keys,
-    ProviderLogins logins,
-    std::stop_token stop);
+/// What an operation must reach. The lab, and providers that assign addresses, are always opened.
+enum class Reach { Files, Repositories, Providers };
+
+/// Changes nothing at the target, but starts the lab. Credentials that were never used are tried,
+/// and then belong to that server; if nobody can be asked, that is PermissionDenied. Errors:
+/// InvalidInput (no cluster ID, contract, URL), and those of findLogin, a provider and the lab.
+[[nodiscard]] Async<SitePointer> openSite(SiteRequest request, Reach reach, std::stop_token stop);
 
 } // namespace castello

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/opening/tokens.h"
 
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
 #include "model/base/text.h"
 #include "model/edit/alterations.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/providers/credentials.h"
 #include "backends/providers/providerlogins.h"
 

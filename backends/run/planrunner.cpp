@@ -228,7 +228,8 @@ Async<void> runStep(std::shared_ptr<Run> run, Step step)
         ++run->outcome.failed;
         run->outcome.notDone.append(step.id);
         run->outcome.rootFailures.append({step.id, result.error()});
-        context.tell(StepState::Failed, result.error().message, result.error());
+        const Error &error = result.error();
+        context.tell(StepState::Failed, error.remedy.after(error.message), error);
     }
     run->stepIsOver();
     co_return {};

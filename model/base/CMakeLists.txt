@@ -5,6 +5,7 @@ target_sources(castello_model PRIVATE
     duration.cpp
     error.cpp
     printable.cpp
+    remedy.cpp
     shellword.cpp
     units.cpp
 )

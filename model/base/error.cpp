@@ -20,12 +20,24 @@ QString Error::toString() const
     if (!detail.isEmpty() && !message.contains(detail)) {
         text += QStringLiteral(" (%1)").arg(detail);
     }
-    return text;
+    return remedy.after(text);
 }
 
 std::unexpected<Error> failure(ErrorCode code, QString message, QString detail)
 {
     return std::unexpected(Error {code, std::move(message), std::move(detail), {}});
+}
+
+std::unexpected<Error> failureWithRemedy(
+    ErrorCode code, QString message, Remedy remedy, QString detail)
+{
+    return std::unexpected(
+        Error {code, std::move(message), std::move(detail), {}, std::move(remedy)});
+}
+
+std::unexpected<Error> failureWithRemedy(ErrorCode code, Note note)
+{
+    return failureWithRemedy(code, std::move(note.text), std::move(note.remedy));
 }
 
 } // namespace castello

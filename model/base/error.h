@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/base/remedy.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -27,16 +29,17 @@ enum class ErrorCode {
 struct Error
 {
     ErrorCode code = ErrorCode::Unexpected;
-    /// Translated; one sentence that says what is wrong and what to do.
+    /// Translated; says what is wrong, and what to do unless `remedy` says that.
     QString message;
     /// The other side's own words, untranslated; may be empty.
     QString detail;
     /// What was being done, innermost first.
     QStringList context;
+    Remedy remedy {};
 
     /// The same error, seen from further out: `return std::unexpected(std::move(e).within(...))`.
     [[nodiscard]] Error within(QString what) &&;
-    /// One line for a terminal or a log: context, message and detail.
+    /// One line for a terminal or a log: context, message, detail and remedy.
     [[nodiscard]] QString toString() const;
 
     friend bool operator==(const Error &, const Error &) = default;
@@ -47,5 +50,8 @@ using Result = std::expected<T, Error>;
 
 /// Shorthand for the failing end of a Result.
 [[nodiscard]] std::unexpected<Error> failure(ErrorCode code, QString message, QString detail = {});
+[[nodiscard]] std::unexpected<Error> failureWithRemedy(
+    ErrorCode code, QString message, Remedy remedy, QString detail = {});
+[[nodiscard]] std::unexpected<Error> failureWithRemedy(ErrorCode code, Note note);
 
 } // namespace castello

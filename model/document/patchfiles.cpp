@@ -49,7 +49,10 @@ QString boundaryOf(const QString &fileName)
 }
 
 /// The finding's text; empty when the patch was read.
-QString read(TalosPatch &patch, const QString &path, QList<Diagnostic> &secrets, std::optional<YamlError> *tolerated)
+QString read(TalosPatch &patch,
+    const QString &path,
+    QList<Diagnostic> &secrets,
+    std::optional<YamlError> *tolerated)
 {
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) {
@@ -109,12 +112,15 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
                 continue;
             }
             std::optional<YamlError> tolerated;
-            if (const QString problem = read(patch, path, secrets, &tolerated); !problem.isEmpty()) {
+            if (const QString problem = read(patch, path, secrets, &tolerated);
+                !problem.isEmpty()) {
                 report("patch-file", problem);
             } else if (tolerated) {
                 report("yaml-syntax",
                     Text::tr("Other YAML tools refuse “%1”: line %2: %3")
-                        .arg(patch.file, QString::number(tolerated->position.line), tolerated->message));
+                        .arg(patch.file,
+                            QString::number(tolerated->position.line),
+                            tolerated->message));
                 findings.last().severity = Severity::Warning;
             }
             if (!secrets.isEmpty()) {

@@ -8,6 +8,7 @@ target_sources(castello_model PRIVATE
     fluxhealth.cpp
     healthitem.cpp
     healthreport.cpp
+    itemstates.cpp
     loglines.cpp
     machinehealth.cpp
     observedcastle.cpp

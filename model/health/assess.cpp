@@ -64,8 +64,17 @@ QList<HealthItem> assessHealth(const ObservedCastle &seen)
                  &item.type,
                  &item.consequence,
                  &item.diagnosis.cause,
-                 &item.diagnosis.remedy}) {
+                 &item.diagnosis.remedy.text}) {
             *text = printable(*text);
+        }
+        if (auto &command = item.diagnosis.remedy.command) {
+            command->scope = seen.scope;
+            if (command->kind == Suggestion::PreviousLogs && item.kind == HealthKind::Workload) {
+                command->arguments = {item.id()};
+            }
+            std::ranges::transform(command->arguments,
+                command->arguments.begin(),
+                [](const QString &it) { return printable(it); });
         }
     }
     return all;

@@ -100,15 +100,16 @@ void judgeBackups(const ObservedCastle &seen, const QJsonObject &volume, HealthI
             u"BackupOverdue"_s,
             error,
             {Text::tr("At least two scheduled backups have failed or did not run."),
-                Text::tr("Check that the backup target has free space, then run “castello backup "
-                         "FILE”.")});
+                {Text::tr("Check that the backup target has free space, then start a backup"),
+                    SuggestedCommand {Suggestion::Backup, {}, {item.name}}}});
         item.consequence = loss;
     } else if (seen.unlistedClaims.contains(item.name)) {
         item.set(HealthState::Degraded,
             u"NotListed"_s,
             {},
             {Text::tr("The PVC has a backup, but no entry in the list of volumes."),
-                Text::tr("Run “castello upkeep FILE”, or deploy.")});
+                {Text::tr("Deploy, or update the list without a deploy"),
+                    SuggestedCommand {Suggestion::Upkeep}}});
         item.consequence
             = Text::tr("If the cluster is lost, the next deploy starts this PVC empty.");
     }

@@ -137,8 +137,9 @@ QStringList drillReport(const Drill &drill,
         lines << addressesLine(samples.first(), samples.last());
     }
     if (drill.kind == Drill::Kind::LostEtcd) {
-        lines << Text::tr("Recovery: as “castello recover” does it, %1 after the loss. A real one "
-                          "loses what happened since the last snapshot.")
+        lines << Text::tr(
+            "Recovery: as the command “recover” does it, %1 after the loss. A real one "
+            "loses what happened since the last snapshot.")
                      .arg(durationText(drill.duration));
     }
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {

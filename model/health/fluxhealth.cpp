@@ -36,7 +36,7 @@ HealthItem fluxItem(
             u"Suspended"_s,
             {},
             {Text::tr("Somebody suspended it."),
-                Text::tr("Resume it: “castello flux resume”, or in the Run menu.")});
+                {Text::tr("Resume Flux"), SuggestedCommand {Suggestion::FluxResume}}});
         item.consequence = consequence;
     } else if (ready.isTrue() || (!ready.isFalse() && isOnlyChecking(object))) {
         item.words = printable(type == u"Kustomization"
@@ -52,7 +52,8 @@ HealthItem fluxItem(
             ready.message,
             diagnose(Trouble {type, ready.reason, ready.message})
                 .value_or(Diagnosis {Text::tr("Flux cannot reconcile it."),
-                    Text::tr("Fix what the message names, then run “castello flux reconcile”.")}));
+                    {Text::tr("Fix what the message names, then reconcile"),
+                        SuggestedCommand {Suggestion::FluxReconcile}}}));
         item.consequence = consequence;
         item.since = ready.since;
     }

@@ -126,7 +126,7 @@ QStringList explanationOf(const HealthItem &item)
     };
     add(Text::tr("Likely cause: %1"), item.diagnosis.cause);
     add(Text::tr("Consequence: %1"), item.consequence);
-    add(Text::tr("Remedy: %1"), item.diagnosis.remedy);
+    add(Text::tr("Remedy: %1"), item.diagnosis.remedy.toString());
     add(Text::tr("Message: %1"), item.words);
     return lines;
 }
@@ -144,7 +144,7 @@ QJsonObject toJson(const HealthItem &item)
         {u"message"_s, item.words},
         {u"cause"_s, item.diagnosis.cause},
         {u"consequence"_s, item.consequence},
-        {u"remedy"_s, item.diagnosis.remedy}};
+        {u"remedy"_s, item.diagnosis.remedy.toString()}};
 }
 
 bool concerns(const QStringList &items, const QString &selected)

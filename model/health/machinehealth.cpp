@@ -116,9 +116,9 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
             u"HaError"_s,
             {},
             {Text::tr("The HA manager could not start the VM and no longer tries."),
-                Text::tr(
-                    "“castello events FILE” shows why the start failed. Fix that, set the VM's HA "
-                    "state to disabled, and deploy.")});
+                {Text::tr("Fix the cause, set the VM's HA state to disabled, and deploy. The "
+                          "events show why the start failed"),
+                    SuggestedCommand {Suggestion::Events}}});
     } else if (machine.vm && machine.vm->isPaused && machine.services.isEmpty()) {
         item.set(State::Failed,
             u"Paused"_s,
@@ -168,8 +168,9 @@ void findWeakness(const ObservedCastle &seen, const InspectedMachine &machine, H
             u"MemoryPressure"_s,
             memory.message,
             {Text::tr("Its memory is nearly used up."),
-                Text::tr("“castello top” shows which pods take it; limit them, or give the group "
-                         "more memory.")});
+                {Text::tr("Limit the pods that use the most memory, or give the group more. This "
+                          "command lists them"),
+                    SuggestedCommand {Suggestion::Top}}});
         item.consequence
             = Text::tr("The kubelet evicts pods, and no new ones are scheduled there.");
         item.since = memory.since;
@@ -294,9 +295,11 @@ HealthItem etcdItem(const ObservedCastle &seen, const EtcdVotes &votes)
             {},
             {Text::tr("etcd does not answer on %1.").arg(someOf(missing)),
                 votes.hasQuorum()
-                    ? Text::tr("Bring that control plane back before another one is restarted.")
-                    : Text::tr("Bring the control planes back; only if they are lost for good, run "
-                               "“castello recover”.")});
+                    ? Remedy(Text::tr(
+                          "Bring that control plane back before another one is restarted."))
+                    : Remedy {Text::tr("Bring the control planes back. Recover etcd only if they "
+                                       "are lost for good"),
+                          SuggestedCommand {Suggestion::Recover}}});
         item.consequence = votes.toText();
     }
     return item;

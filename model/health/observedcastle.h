@@ -58,6 +58,7 @@ struct ObservedCastle
     QMap<Watched, Error> listTroubles {}; ///< of single kinds too, whose objects are as last seen
     UsageHistory usage {};
     QDateTime lastEtcdSnapshot {}; ///< on this computer
+    CommandScope scope {}; ///< where it was observed
     QStringList unlistedClaims {}; ///< have a backup, and no entry in the list of volumes
     QMap<QString, int>
         daysOfExports {}; ///< that exported kubeconfigs and talosconfigs have left, by file

@@ -53,9 +53,9 @@ HealthItem systemDisk(
             u"DiskPressure"_s,
             pressure.message,
             {Text::tr("The system disk is full of images, logs or files of pods."),
-                Text::tr(
-                    "“castello top” shows which pods fill it; or raise systemDisk of its group and "
-                    "deploy.")});
+                {Text::tr("Raise systemDisk of its group and deploy, or find the pods that fill "
+                          "the disk"),
+                    SuggestedCommand {Suggestion::Top}}});
         item.consequence
             = Text::tr("The kubelet evicts pods, and no new ones are scheduled there.");
     }

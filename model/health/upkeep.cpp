@@ -13,10 +13,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString upkeepRemedy()
+Remedy upkeepRemedy()
 {
-    return Text::tr(
-        "Run “castello upkeep”, which says what fails; cron can do so while no window is open.");
+    return {Text::tr("Run the maintenance tasks, which report what fails. cron can run them while "
+                     "no window is open"),
+        SuggestedCommand {Suggestion::Upkeep}};
 }
 
 HealthItem snapshotsItem(const ObservedCastle &seen)

@@ -155,7 +155,8 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
             u"ScaledToZero"_s,
             item.words,
             {Text::tr("Somebody scaled it to 0."),
-                Text::tr("Scale it up again: “castello scale”.")});
+                {Text::tr("Scale it up again"),
+                    SuggestedCommand {Suggestion::Scale, {}, {item.id()}}}});
         item.consequence = Text::tr("No replica is ready: it does not answer.");
         return item;
     }

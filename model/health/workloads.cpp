@@ -108,11 +108,9 @@ Result<Workload> findWorkload(const ObservedCastle &seen, const QString &name)
     if (const QJsonObject pod = seen.objects[Watched::Pods].value(name); !pod.isEmpty()) {
         return Workload {u"Pod"_s, name.section(u'/', 0, 0), name.section(u'/', 1), {}, {pod}};
     }
-    return failure(ErrorCode::NotFound,
-        Text::tr(
-            "No machine, workload or pod is called “%1”; “castello health FILE --all” lists what "
-            "there is")
-            .arg(name));
+    return failureWithRemedy(ErrorCode::NotFound,
+        Text::tr("No machine, workload or pod is called “%1”").arg(name),
+        {Text::tr("List the names"), SuggestedCommand {Suggestion::HealthOfAll, seen.scope}});
 }
 
 Result<LogSource> findContainer(const ObservedCastle &seen, const QString &name)

@@ -268,9 +268,9 @@ bool isOnlySilentMember(const PlanDraft &draft, const Machine &machine)
 
 /// It runs, and what it lacks may be why it does not answer: then its turn begins with the
 /// shutdown.
-bool isStuck(const PlanDraft &draft, const Machine &machine, Remedy remedy)
+bool isStuck(const PlanDraft &draft, const Machine &machine, Disruption disruption)
 {
-    return remedy == Remedy::Restart && !draft.answers(machine.id)
+    return disruption == Disruption::Restart && !draft.answers(machine.id)
         && draft.findVm(machine.id)->isRunning
         && (machine.role == MachineRole::Worker || isOnlySilentMember(draft, machine));
 }
@@ -287,7 +287,7 @@ void addStart(StepChain &chain, const Machine &machine)
 bool disturbsControlPlane(const Machine &machine, const QList<Difference> &differences)
 {
     return machine.role == MachineRole::ControlPlane
-        && (hasOtherConfig(differences) || remedyOf(differences) >= Remedy::Restart);
+        && (hasOtherConfig(differences) || disruptionOf(differences) >= Disruption::Restart);
 }
 
 /// Checks the control planes that the plan leaves alone. An interrupted deploy may have given one
@@ -314,16 +314,16 @@ QList<StepId> awaitOtherControlPlanes(
 QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> after)
 {
     const QList<Difference> differences = differencesOf(draft, machine);
-    const Remedy remedy = remedyOf(differences);
-    const bool isToldLast = isStuck(draft, machine, remedy);
+    const Disruption disruption = disruptionOf(differences);
+    const bool isToldLast = isStuck(draft, machine, disruption);
     // Without a kubelet no pod is ever gone.
     const bool isDrained
-        = remedy == Remedy::Restart && !isToldLast && canMoveItsPods(draft, machine);
+        = disruption == Disruption::Restart && !isToldLast && canMoveItsPods(draft, machine);
     // Only what needs Kubernetes waits for it: where it is reached may be what machines are told.
     const StepId kubernetes = stepId(StepKind::AwaitKubernetes, draft.castle.name);
     after << stepId(StepKind::AwaitTalos, machine.name);
     StepChain chain(draft, machine, after);
-    if (remedy == Remedy::Restart && !isToldLast) {
+    if (disruption == Disruption::Restart && !isToldLast) {
         addReplicaWait(draft, chain, machine);
     }
     if (hasOtherConfig(differences) && !isToldLast) {
@@ -332,7 +332,7 @@ QList<StepId> changeOne(PlanDraft &draft, const Machine &machine, QList<StepId> 
     if (isDrained) {
         chain.then(StepKind::CordonAndDrain, {kubernetes}, {u"drain"_s});
     }
-    if (remedy == Remedy::Restart) {
+    if (disruption == Disruption::Restart) {
         chain.then(StepKind::ShutDownVm);
         addVmChanges(chain, differences);
         addStart(chain, machine);
@@ -366,7 +366,7 @@ void addOutageNote(PlanDraft &draft, const QList<Machine> &changed)
         draft.world.machines, [](const ObservedMachine &seen) { return seen.isEtcdMember; });
     const auto restarts = std::ranges::find_if(changed, [&draft](const Machine &machine) {
         return machine.role == MachineRole::ControlPlane
-            && remedyOf(differencesOf(draft, machine)) >= Remedy::Restart;
+            && disruptionOf(differencesOf(draft, machine)) >= Disruption::Restart;
     });
     if (restarts != changed.cend() && members < 3) {
         draft.plan.notes.append(
@@ -390,7 +390,7 @@ Result<void> chooseRemade(PlanDraft &draft)
         if (const auto disks = requireClearDisks(draft, machine); !disks) {
             return disks;
         }
-        if (remedyOf(differencesOf(draft, machine)) != Remedy::Anew) {
+        if (disruptionOf(differencesOf(draft, machine)) != Disruption::Anew) {
             continue;
         }
         if (const auto known = requireKnownState(draft, machine); !known) {
@@ -454,7 +454,7 @@ bool mayBeCordonedByUs(const PlanDraft &draft, const Machine &machine)
 bool startsWithShutdown(const PlanDraft &draft, const Machine &machine)
 {
     return isChangedInTurn(draft, machine) && !draft.isRemade(machine.id)
-        && isStuck(draft, machine, remedyOf(differencesOf(draft, machine)));
+        && isStuck(draft, machine, disruptionOf(differencesOf(draft, machine)));
 }
 
 bool isChangedInTurn(const PlanDraft &draft, const Machine &machine)

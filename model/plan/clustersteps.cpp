@@ -85,7 +85,7 @@ void addBootstrap(PlanDraft &draft)
     draft.add(std::move(step), after);
     const auto isMade = [&draft](const Machine *machine) { return !draft.findVm(machine->id); };
     if (holdsEtcdData(draft, *leader) && std::ranges::any_of(controlPlanes(draft), isMade)) {
-        draft.plan.notes.append(lostMajorityText(leader->name));
+        draft.plan.notes.append(lostMajorityNote(leader->name, draft.world.scope));
     }
 }
 

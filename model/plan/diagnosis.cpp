@@ -204,8 +204,8 @@ const QList<FailureSignature> &workloadSignatures()
             R"(\[(CrashLoopBackOff|Error|StartError|RunContainerError|CreateContainerError)\])",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "The container exits right after it starts."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The log of its previous run (“castello logs --previous”) says why; fix its "
-                "settings or its image.")},
+                "Fix its settings or its image. The log of its previous run says why it exits"),
+            Suggestion::PreviousLogs},
         {{},
             R"(\[Unschedulable\].*PersistentVolumeClaim)",
             QT_TRANSLATE_NOOP(
@@ -231,8 +231,9 @@ const QList<FailureSignature> &workloadSignatures()
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The Git server refuses the cluster's key, or shows another key of its own."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Register the key that “castello deploy-key” prints at the repository, then "
-                "deploy.")},
+                "Register the cluster's deploy key at the repository, then deploy. This command "
+                "prints the key"),
+            Suggestion::DeployKey},
         {{},
             R"(\[GitOperationFailed)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
@@ -244,14 +245,16 @@ const QList<FailureSignature> &workloadSignatures()
             R"(\[(BuildFailed|ArtifactFailed|ReconciliationFailed))",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "What is in Git cannot be applied."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Fix the file that the message names, or revert the last commit; “castello flux "
-                "doctor” checks the repository.")},
+                "Fix the file that the message names, or revert the last commit. This command "
+                "checks the repository"),
+            Suggestion::FluxDoctor},
         {{},
             R"(\[(HealthCheckFailed|InstallFailed|UpgradeFailed|RollbackSucceeded|RetriesExceeded))",
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "What Flux applied did not become ready in time."),
-            QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Fix the workload that the message names, then run “castello flux reconcile”.")},
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "Fix the workload that the message names, then reconcile"),
+            Suggestion::FluxReconcile},
     };
     return known;
 }
@@ -272,9 +275,16 @@ QString translated(const char *text)
     return QCoreApplication::translate("castello::Diagnosis", text);
 }
 
+Diagnosis diagnosisOf(const FailureSignature &signature, const CommandScope &scope)
+{
+    const auto inScope = [&scope](Suggestion kind) { return SuggestedCommand {kind, scope}; };
+    return {translated(signature.cause),
+        {translated(signature.remedy), signature.command.transform(inScope)}};
+}
+
 } // namespace
 
-std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
+std::optional<Diagnosis> diagnose(const Step &step, const Error &error, const CommandScope &scope)
 {
     QList<FailureSignature> all;
     for (const ProviderKind *kind : providerKinds()) {
@@ -289,15 +299,15 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error)
         for (const FailureSignature &signature :
             workloadSignatures()) { // it is a pod of Flux's that fails, not Talos
             if (fits(signature, step, error)) {
-                return Diagnosis {translated(signature.cause), translated(signature.remedy)};
+                return diagnosisOf(signature, scope);
             }
         }
     }
     if (known != all.end()) {
-        return Diagnosis {translated(known->cause), translated(known->remedy)};
+        return diagnosisOf(*known, scope);
     }
     if ((error.code != ErrorCode::Timeout && error.code != ErrorCode::Unexpected)
-        || !step.version.isEmpty()) {
+        || !step.version.isEmpty() || !error.remedy.text.isEmpty()) {
         return std::nullopt; // its message says what to do
     }
     return Diagnosis {
@@ -311,7 +321,7 @@ std::optional<Diagnosis> diagnose(const Trouble &trouble)
     const Error said {ErrorCode::Unexpected, {}, u'\n' + trouble.toString(), {}};
     for (const FailureSignature &signature : workloadSignatures() + signatures()) {
         if (signature.steps.isEmpty() && fits(signature, {}, said)) {
-            return Diagnosis {translated(signature.cause), translated(signature.remedy)};
+            return diagnosisOf(signature, {});
         }
     }
     return std::nullopt;

@@ -12,7 +12,7 @@ namespace castello {
 struct Diagnosis
 {
     QString cause;
-    QString remedy;
+    Remedy remedy;
     friend bool operator==(const Diagnosis &, const Diagnosis &) = default;
 };
 
@@ -25,16 +25,18 @@ struct FailureSignature
     const char *words;
     const char *cause; ///< to be translated in the context `castello::Diagnosis`, as the remedy
     const char *remedy;
+    std::optional<Suggestion> command {};
 };
 
 /// Compares a failure with the signatures of troubles that others ran into: what the other side
 /// said, and what the step waited for. When none fits, the cause is told to be unknown; nothing is
 /// added to a failure whose own message says what to do.
 /// Sources: issue threads of Talos, Proxmox providers and Longhorn, named in diagnosis.cpp.
-[[nodiscard]] std::optional<Diagnosis> diagnose(const Step &step, const Error &error);
+[[nodiscard]] std::optional<Diagnosis> diagnose(
+    const Step &step, const Error &error, const CommandScope &scope = {});
 
 /// The same for what does not run in a living castle: a service, a container, an object of Flux.
-/// Nothing when no signature fits.
+/// Nothing when no signature fits. The caller sets the scope of the suggested command.
 [[nodiscard]] std::optional<Diagnosis> diagnose(const Trouble &trouble);
 
 /// Where Talos's own words begin in the condition of a wait.

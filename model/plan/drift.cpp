@@ -14,25 +14,25 @@ namespace {
 
 constexpr auto kDataDisks = "dataDisks."_L1;
 
-Remedy remedyFor(const PlanDraft &draft,
+Disruption disruptionFor(const PlanDraft &draft,
     const Machine &machine,
     const ObservedVm &vm,
     const AttributeChange &change)
 {
     if (!mayHoldData(draft, vm)) {
-        return Remedy::Restart; // it takes everything as when it was made
+        return Disruption::Restart; // it takes everything as when it was made
     }
     if (change.attribute == "address"_L1) {
         if (draft.world.machines.value(machine.id).address == machine.address()) {
-            return Remedy::InPlace; // only its provider says something else
+            return Disruption::InPlace; // only its provider says something else
         }
         // etcd knows its members by their addresses.
-        return machine.role == MachineRole::ControlPlane ? Remedy::Anew : Remedy::Restart;
+        return machine.role == MachineRole::ControlPlane ? Disruption::Anew : Disruption::Restart;
     }
     if (change.attribute.startsWith(kDataDisks) && change.before.isEmpty()) {
-        return Remedy::InPlace;
+        return Disruption::InPlace;
     }
-    return Remedy::Restart;
+    return Disruption::Restart;
 }
 
 void addConfigDifference(QList<Difference> &differences, const ObservedMachine &seen)
@@ -43,7 +43,8 @@ void addConfigDifference(QList<Difference> &differences, const ObservedMachine &
     const QString settings = seen.changedSettings.join(", "_L1);
     differences.append({settings.isEmpty() ? AttributeChange {u"config"_s, u"old"_s, u"new"_s}
                                            : AttributeChange {u"changedSettings"_s, {}, settings},
-        seen.config == ObservedMachine::Config::Outdated ? Remedy::InPlace : Remedy::Restart});
+        seen.config == ObservedMachine::Config::Outdated ? Disruption::InPlace
+                                                         : Disruption::Restart});
 }
 
 } // namespace
@@ -77,17 +78,17 @@ QList<Difference> differencesOf(const PlanDraft &draft, const Machine &machine)
     QList<Difference> differences;
     const QList<AttributeChange> drift = draft.plannerOf(vm->host).driftOf(machine, *vm);
     for (const AttributeChange &change : drift) {
-        differences.append({change, remedyFor(draft, machine, *vm, change)});
+        differences.append({change, disruptionFor(draft, machine, *vm, change)});
     }
     addConfigDifference(differences, draft.world.machines.value(machine.id));
     return differences;
 }
 
-Remedy remedyOf(const QList<Difference> &differences)
+Disruption disruptionOf(const QList<Difference> &differences)
 {
-    Remedy strongest = Remedy::None;
+    Disruption strongest = Disruption::None;
     for (const Difference &difference : differences) {
-        strongest = std::max(strongest, difference.remedy);
+        strongest = std::max(strongest, difference.disruption);
     }
     return strongest;
 }

@@ -19,7 +19,7 @@ namespace castello {
 [[nodiscard]] bool isDiskGrowth(const AttributeChange &change);
 
 /// What it takes to make a machine that is there as the castle says, the mildest first.
-enum class Remedy {
+enum class Disruption {
     None, ///< it is
     InPlace, ///< while it runs
     Restart, ///< its VM is off for a moment
@@ -29,7 +29,7 @@ enum class Remedy {
 struct Difference
 {
     AttributeChange change;
-    Remedy remedy = Remedy::None;
+    Disruption disruption = Disruption::None;
     friend bool operator==(const Difference &, const Difference &) = default;
 };
 
@@ -37,6 +37,6 @@ struct Difference
 /// create step still has to make or to finish.
 [[nodiscard]] QList<Difference> differencesOf(const PlanDraft &draft, const Machine &machine);
 /// The strongest that is needed.
-[[nodiscard]] Remedy remedyOf(const QList<Difference> &differences);
+[[nodiscard]] Disruption disruptionOf(const QList<Difference> &differences);
 
 } // namespace castello

@@ -114,12 +114,14 @@ void addEtcdSnapshot(PlanDraft &draft)
     }
 }
 
-QString lostMajorityText(const QString &holder)
+Note lostMajorityNote(const QString &holder, const CommandScope &scope)
 {
-    return Text::tr("no majority of etcd's members answers, and %1 has the cluster's data, so no "
-                    "new cluster is begun. If the other control planes still exist, start them; if "
-                    "they are lost for good, “castello recover FILE” goes on from that data")
-        .arg(holder);
+    return {
+        Text::tr("no majority of etcd's members answers, and %1 has the cluster's data, so no new "
+                 "cluster is bootstrapped. If the other control planes still exist, start them")
+            .arg(holder),
+        {Text::tr("If they are lost for good, recover etcd from that data"),
+            SuggestedCommand {Suggestion::Recover, scope}}};
 }
 
 } // namespace castello

@@ -19,6 +19,6 @@ StepId addDeadEtcdMembers(PlanDraft &draft);
 void addEtcdSnapshot(PlanDraft &draft);
 
 /// Why no cluster is begun, and what to do, where one machine has data and no majority answers.
-[[nodiscard]] QString lostMajorityText(const QString &holder);
+[[nodiscard]] Note lostMajorityNote(const QString &holder, const CommandScope &scope);
 
 } // namespace castello

@@ -254,7 +254,7 @@ void addGitOpsNotes(PlanDraft &draft)
                 .arg(taken.join(", "_L1)));
     }
     addReasonsOfRelease(draft);
-    draft.plan.notes += seen.reasons;
+    draft.plan.addNotes(seen.reasons);
     addVersionsOfGit(draft);
     for (const Diagnostic &finding : seen.findings) {
         if (finding.severity != Severity::Hint) {

@@ -90,7 +90,7 @@ void addMachineSteps(PlanDraft &draft, const Machine &machine)
         planner.addCreation(draft, chain, machine, {secrets});
     } else if (!isChangedInTurn(draft, machine)) {
         differences = differencesOf(draft, machine);
-        if (!isOff && remedyOf(differences) == Remedy::Restart) {
+        if (!isOff && disruptionOf(differences) == Disruption::Restart) {
             chain.then(StepKind::StopVm); // it has nothing to lose
             isOff = true;
         }
@@ -141,7 +141,7 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
     }
     change.action = Action::Update;
     change.attributes = upgradesOf(draft, machine) + differences;
-    if ((vm->isRunning && remedyOf(found) == Remedy::Restart)
+    if ((vm->isRunning && disruptionOf(found) == Disruption::Restart)
         || std::ranges::contains(change.attributes, u"talos"_s, &AttributeChange::attribute)) {
         change.reason = QCoreApplication::translate("castello::Planner", "is restarted");
     }

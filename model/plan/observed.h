@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/base/remedy.h"
 #include "model/castle/machine.h"
 #include "model/doctor/fluxdoctor.h"
 #include "model/plan/filechange.h"
@@ -269,6 +270,7 @@ struct ObservedWorld
     QList<RemovedApiUse> removedApis {}; ///< asked only before an upgrade of Kubernetes
     ObservedVolumes volumes {}; ///< asked only for a plan
     ObservedReplicas replicas {}; ///< asked only for the plan of a deploy
+    CommandScope scope {}; ///< where it was observed
     friend bool operator==(const ObservedWorld &, const ObservedWorld &) = default;
 };
 

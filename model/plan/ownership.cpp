@@ -80,12 +80,12 @@ QString objection(const Candidate &candidate)
             "that its host answers");
     }
     if (!candidate.claim && candidate.hasTag) {
-        return Text::tr("it carries our tag, but its description lacks our line; "
-                        "“castello adopt” writes it again");
+        return Text::tr(
+            "it has the castle's ownership tag, but its description lacks the ownership line");
     }
     if (!candidate.claim) {
-        return Text::tr("it has the SMBIOS UUID of one of our machines and nothing else of ours; "
-                        "“castello adopt” makes it that machine");
+        return Text::tr(
+            "it has the SMBIOS UUID of one of the castle's machines, but no ownership tag or line");
     }
     if (candidate.twin != nullptr) {
         return Text::tr("VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of "
@@ -111,9 +111,8 @@ QString objection(const Candidate &candidate)
             "remove our line from its description and our tag, and it is yours");
     }
     if (!candidate.hasTag) {
-        return Text::tr(
-            "our tag was taken off; “castello adopt” puts it back, or remove our line from its "
-            "description");
+        return Text::tr("its ownership tag was removed. To keep the VM for yourself, also remove "
+                        "the ownership line from its description");
     }
     if (candidate.vm->isTemplate) {
         return Text::tr("it was made a template");
@@ -145,7 +144,10 @@ Ownership classifyOwnership(
         const bool unfinished
             = !candidate.hasHiddenTwin && (isUnfinished(candidate) || isCloneOfOurs(candidate));
         if (const QString reason = objection(candidate); !reason.isEmpty() && !unfinished) {
-            ownership.disputed.append({vm, reason});
+            const bool isAdoptable = vm.trouble.isEmpty() && !candidate.hasHiddenTwin
+                && candidate.twin == nullptr
+                && (!candidate.claim || (!candidate.hasTag && candidate.identityAgrees()));
+            ownership.disputed.append({vm, reason, isAdoptable});
             continue;
         }
         (unfinished ? ownership.unfinished : ownership.ours)
@@ -166,6 +168,17 @@ QList<Machine> underLivingNames(QList<Machine> machines, const Ownership &owners
         }
     }
     return machines;
+}
+
+Remedy adoptionRemedy(const DisputedVm &disputed, const CommandScope &scope)
+{
+    if (!disputed.isAdoptable) {
+        return {};
+    }
+    const QString machine
+        = disputed.vm.claim ? disputed.vm.claim->machineName : QStringLiteral("MACHINE");
+    return {Text::tr("If it is a machine of this castle, adopt it"),
+        SuggestedCommand {Suggestion::Adopt, scope, {machine, disputed.vm.id}}};
 }
 
 } // namespace castello

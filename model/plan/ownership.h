@@ -12,8 +12,12 @@ struct DisputedVm
 {
     ObservedVm vm;
     QString reason; ///< translated
+    bool isAdoptable = false; ///< it only lacks ownership marks
     friend bool operator==(const DisputedVm &, const DisputedVm &) = default;
 };
+
+/// Empty unless the VM can be adopted.
+[[nodiscard]] Remedy adoptionRemedy(const DisputedVm &disputed, const CommandScope &scope);
 
 /// Whose the observed VMs are. Every VM is in exactly one of the four lists.
 struct Ownership

@@ -26,6 +26,18 @@ std::unexpected<Error> mistake(const QString &detail)
 
 } // namespace
 
+void Plan::addNotes(const QStringList &texts)
+{
+    notes += QList<Note>(texts.cbegin(), texts.cend());
+}
+
+QStringList Plan::noteTexts() const
+{
+    QStringList texts;
+    std::ranges::transform(notes, std::back_inserter(texts), &Note::toString);
+    return texts;
+}
+
 PlanSummary Plan::summary() const
 {
     PlanSummary summary;
@@ -141,7 +153,7 @@ QString toText(const VolumeChange &change)
 bool Plan::hasChanges() const
 {
     return summary() != PlanSummary() || std::ranges::any_of(steps, [](const Step &step) {
-        return step.kind != StepKind::AwaitReady && step.kind != StepKind::ListVolumes;
+        return (rowOf(step.kind).traits & ChangesNothing) == 0;
     });
 }
 

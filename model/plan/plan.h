@@ -102,12 +102,15 @@ struct Plan
     QList<MachineChange> machines; ///< every machine, also unchanged ones (NoOp)
     QList<Step> steps; ///< a checked DAG in an order that respects `after`
     QList<FileChange> files; ///< what is pushed into the workloads repository
-    QStringList notes; ///< translated; disputed VMs and what else a person should know
+    QList<Note> notes; ///< disputed VMs and what else a person should know
     QList<VolumeChange> volumes {};
     bool isWithoutData = false; ///< a person waived the last backup: see withoutData
     bool allowsDataLoss = false; ///< a person accepted lostVolumes; never saved
     friend bool operator==(const Plan &, const Plan &) = default;
 
+    void addNotes(const QStringList &texts);
+    /// Each note with its remedy.
+    [[nodiscard]] QStringList noteTexts() const;
     /// Replaced machines count in create and in destroy, as in Terraform.
     [[nodiscard]] PlanSummary summary() const;
     /// True when running the plan would do nothing.

@@ -296,7 +296,7 @@ Plan readPlan(const QJsonObject &object, QString &fault)
     plan.purpose = purpose == "destroy"_L1 ? Plan::Purpose::Destroy : Plan::Purpose::Deploy;
     plan.castle = reader.uuid(u"castle"_s);
     plan.castleName = reader.text(u"castleName"_s);
-    plan.notes = reader.texts(u"notes"_s);
+    plan.addNotes(reader.texts(u"notes"_s));
     if (reader.has(u"files"_s)) {
         for (const QJsonValue &file : reader.list(u"files"_s)) {
             plan.files.append(readFile(file, fault));
@@ -346,7 +346,7 @@ QByteArray planToJson(const Plan &plan)
         {u"castleName"_s, plan.castleName},
         {u"machines"_s, machines},
         {u"steps"_s, steps},
-        {u"notes"_s, QJsonArray::fromStringList(plan.notes)},
+        {u"notes"_s, QJsonArray::fromStringList(plan.noteTexts())},
     };
     if (!files.isEmpty()) {
         object.insert(u"files"_s, files);

@@ -50,7 +50,9 @@ Result<void> requireNameOfVms(const Castle &castle, const Ownership &ownership)
 QString disputeAbout(const PlanDraft &draft, const ObservedVm &vm)
 {
     const auto it = std::ranges::find(draft.ownership.disputed, vm, &DisputedVm::vm);
-    return it == draft.ownership.disputed.cend() ? QString() : it->reason;
+    return it == draft.ownership.disputed.cend()
+        ? QString()
+        : adoptionRemedy(*it, draft.world.scope).after(it->reason);
 }
 
 std::optional<ObservedVm> findHiddenVm(
@@ -75,9 +77,10 @@ std::optional<ObservedVm> findHiddenVm(
 
 void addOwnershipNotes(PlanDraft &draft)
 {
-    QStringList &notes = draft.plan.notes;
+    QList<Note> &notes = draft.plan.notes;
     for (const DisputedVm &disputed : std::as_const(draft.ownership.disputed)) {
-        notes.append(Text::tr("VM %1 is left alone: %2").arg(named(disputed.vm), disputed.reason));
+        notes.append({Text::tr("VM %1 is left alone: %2").arg(named(disputed.vm), disputed.reason),
+            adoptionRemedy(disputed, draft.world.scope)});
     }
     for (const auto *list : {&draft.ownership.ours, &draft.ownership.unfinished}) {
         for (const ObservedVm &vm : *list) {

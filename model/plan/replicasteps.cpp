@@ -158,10 +158,11 @@ void addVolumeLosses(PlanDraft &draft)
     for (const ReplicatedVolume &volume : std::as_const(draft.world.replicas.volumes)) {
         const QString machines = volume.holders().join(", "_L1);
         if (!machines.isEmpty() && holdersOf(draft, volume).isEmpty()) {
-            draft.plan.notes.append(Text::tr(
-                "the data of %1 is only on %2, for which no VM was found. If that VM is lost, "
-                "restore the volume with “castello restore FILE %1” or delete its PVC")
-                    .arg(volume.name, machines));
+            draft.plan.notes.append(
+                {Text::tr("the data of %1 is only on %2, for which no VM was found")
+                        .arg(volume.name, machines),
+                    {Text::tr("If that VM is lost, delete the PVC or restore it from a backup"),
+                        SuggestedCommand {Suggestion::Restore, draft.world.scope, {volume.name}}}});
         } else if (isEndangered(draft, volume) && canBeCopied(draft, volume)) {
             draft.plan.notes.append(
                 Text::tr("the data of %1 is only on %2; it is copied to another machine first")

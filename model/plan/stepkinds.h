@@ -67,6 +67,14 @@ enum class StepKind {
     RenewTofu, ///< the OpenTofu project beside the castle says what it does, and what lives
 };
 
+/// What plans need to know about a kind of step. Most kinds have none of these.
+enum StepTrait : unsigned {
+    ChangesNothing = 1, ///< a plan with only such steps has no changes
+    /// Only protects the cluster during other steps, so it may run although the confirmed plan
+    /// lacks it, as plans saved by earlier releases do.
+    Safeguard = 2,
+};
+
 /// Everything that is said of a kind of step.
 struct StepKindRow
 {
@@ -75,6 +83,7 @@ struct StepKindRow
     const char *title; ///< to be translated in the context `castello::Step`; %1 subject, %2 version
     std::chrono::seconds expected; ///< on the machines that we know
     std::chrono::seconds deadline; ///< then it is given up
+    unsigned traits = 0; ///< of StepTrait
 };
 
 /// All of them, each once.

@@ -59,8 +59,11 @@ Result<void> requireSafeTalos(const PlanDraft &draft, const QString &version)
         const ObservedMachine seen = draft.world.machines.value(machine.id);
         if (!seen.bootId.isEmpty() && isOlderVersion(seen.talosVersion, version)
             && seen.upgrade.hasRolledBack(version, seen.bootId)) {
-            return std::unexpected(
-                rolledBack(machine.name, version, seen.talosVersion, seen.kubernetesVersion));
+            return std::unexpected(rolledBack(machine.name,
+                version,
+                seen.talosVersion,
+                seen.kubernetesVersion,
+                draft.world.scope));
         }
     }
     return draft.castle.components.longhorn ? requireNoAdvisory(version, u"longhorn"_s)
@@ -206,16 +209,18 @@ Result<QList<UpgradeStage>> upgradeRoute(const PlanDraft &draft)
 Error rolledBack(const QString &machine,
     const QString &installed,
     const QString &talos,
-    const QString &kubernetes)
+    const QString &kubernetes,
+    const CommandScope &scope)
 {
     return {ErrorCode::Conflict,
-        Text::tr(
-            "%1 came back with Talos %3 after %2 was installed, so the upgrade stops. See why with "
-            "“castello logs FILE %1”. Then write Talos %3 and Kubernetes %4 as the castle's "
-            "versions and deploy, which ends this upgrade; raise them again to try once more")
+        Text::tr("%1 came back with Talos %3 after %2 was installed, so the upgrade stops. Write "
+                 "Talos %3 and Kubernetes %4 as the castle's versions and deploy, which ends this "
+                 "upgrade; raise them again to try once more")
             .arg(machine, installed, talos, kubernetes),
         {},
-        {}};
+        {},
+        {Text::tr("The machine's log shows why it rolled back"),
+            SuggestedCommand {Suggestion::Logs, scope, {machine}}}};
 }
 
 } // namespace castello

@@ -33,6 +33,7 @@ struct UpgradeStage
 [[nodiscard]] Error rolledBack(const QString &machine,
     const QString &installed,
     const QString &talos,
-    const QString &kubernetes);
+    const QString &kubernetes,
+    const CommandScope &scope);
 
 } // namespace castello

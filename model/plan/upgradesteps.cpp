@@ -167,8 +167,8 @@ void addRouteNotes(PlanDraft &draft, const QList<UpgradeStage> &route)
     }
     draft.plan.notes << Text::tr(
         "the upgrade goes one machine at a time, after a snapshot of etcd: %1")
-                            .arg(stages.join(u" → "))
-                     << faults;
+                            .arg(stages.join(u" → "));
+    draft.plan.addNotes(faults);
     if (std::ranges::count(draft.wanted, MachineRole::ControlPlane, &Machine::role) == 1) {
         draft.plan.notes.append(
             Text::tr("with one control plane the Kubernetes API is away while that is upgraded"));

@@ -40,7 +40,7 @@ void addGrowthNotes(PlanDraft &draft, const Machine &machine)
     for (const Advisory &advisory : talos.advisoriesOf(version, {u"diskGrowth"_s})) {
         const QString note = talos.describe(version, advisory) + u". "_s
             + Text::tr("Take %1 or later.").arg(talos.cureOf(advisory));
-        if (!draft.plan.notes.contains(note)) {
+        if (!draft.plan.notes.contains(Note(note))) {
             draft.plan.notes.append(note);
         }
     }

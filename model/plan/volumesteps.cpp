@@ -117,7 +117,7 @@ void addRestores(PlanDraft &draft)
     QList<KeptVolume> due = seen.awaited();
     for (const KeptVolume &volume : seen.displaced()) {
         due.removeOne(volume);
-        draft.plan.notes.append(displacedText(draft.castle, volume));
+        draft.plan.notes.append(displacedNote(draft.castle, volume, draft.world.scope));
     }
     if (draft.ownership.ours.isEmpty() && seen.list.volumes.isEmpty()) {
         draft.plan.notes.append(Text::tr("no volume is listed in %1, so every claim begins empty")
@@ -208,7 +208,7 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
             "Longhorn cannot use the backup target; unless that changes, the last backup fails"));
     }
     for (const KeptVolume &volume : seen.displaced()) {
-        draft.plan.notes.append(displacedText(draft.castle, volume));
+        draft.plan.notes.append(displacedNote(draft.castle, volume, draft.world.scope));
     }
     return after
         + QList {draft.add(movingStep(StepKind::BackUpVolumes, draft.castle.name, bytes), after)};

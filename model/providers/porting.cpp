@@ -70,8 +70,8 @@ void addDataRows(const Castle &origin, QList<PortRow> &rows)
         rows.append({backups->endpoint.isEmpty() ? Same : Manual,
             u"components.backups"_s,
             backups->endpoint.isEmpty()
-                ? Text::tr("the same bucket: “castello move” brings the data")
-                : Text::tr("“castello move” brings the data, if %1 is reached from the internet")
+                ? Text::tr("the same bucket: the command “move” brings the data")
+                : Text::tr("the command “move” brings the data, if %1 is reached from the internet")
                       .arg(backups->endpoint)});
     } else {
         rows.append({Manual,

@@ -2,5 +2,4 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     linediff.cpp
-    suggestions.cpp
 )

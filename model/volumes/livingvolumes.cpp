@@ -238,11 +238,13 @@ QString ObservedVolumes::targetMismatch(const Castle &castle) const
               .arg(target, wanted);
 }
 
-QString displacedText(const Castle &castle, const KeptVolume &volume)
+Note displacedNote(const Castle &castle, const KeptVolume &volume, const CommandScope &scope)
 {
-    return Text::tr("%1 has a new volume, and its backup was not restored. “castello restore FILE "
-                    "%1 %2” brings that back; to keep the new one, take the claim out of %3")
-        .arg(volume.claim, volume.backup, ownFile(castle, kVolumeListFile));
+    return {Text::tr("%1 has a new volume, and its backup was not restored. To keep the new "
+                     "volume, remove the PVC from %2")
+                .arg(volume.claim, ownFile(castle, kVolumeListFile)),
+        {Text::tr("To get the old data back, restore the backup"),
+            SuggestedCommand {Suggestion::Restore, scope, {volume.claim, volume.backup}}}};
 }
 
 } // namespace castello

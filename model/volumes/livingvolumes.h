@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/base/remedy.h"
 #include "model/volumes/volumelist.h"
 
 namespace castello {
@@ -62,6 +63,7 @@ struct ObservedVolumes
 };
 
 /// Translated: what became of it, and both ways on.
-[[nodiscard]] QString displacedText(const Castle &castle, const KeptVolume &volume);
+[[nodiscard]] Note displacedNote(
+    const Castle &castle, const KeptVolume &volume, const CommandScope &scope);
 
 } // namespace castello

@@ -3,9 +3,10 @@
 #pragma once
 
 #include <QByteArrayView>
+#include <QString>
 
 #include <yaml-cpp/eventhandler.h>
-#include <QString>
+
 #include <optional>
 
 namespace castello {
@@ -19,8 +20,8 @@ struct LibyamlProblem
     qsizetype contextOffset = 0;
 };
 
-/// Parses with libyaml and passes its events to a handler of yaml-cpp's. Returns nothing if the text
-/// is valid.
+/// Parses with libyaml and passes its events to a handler of yaml-cpp's. Returns nothing if the
+/// text is valid.
 [[nodiscard]] std::optional<LibyamlProblem> tellLibyamlEvents(
     QByteArrayView text, YAML::EventHandler &handler);
 

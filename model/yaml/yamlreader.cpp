@@ -200,8 +200,7 @@ void Builder::OnMapStart(const YAML::Mark &mark,
     openFrame(YamlValue::mapping(), mark, anchor);
 }
 
-void Builder::openFrame(
-    YamlValue empty, const YAML::Mark &mark, YAML::anchor_t anchor)
+void Builder::openFrame(YamlValue empty, const YAML::Mark &mark, YAML::anchor_t anchor)
 {
     const TextPosition position = positionOf(mark);
     if (expectsKey()) {

@@ -6,6 +6,7 @@
 #include "model/yaml/yamlvalue.h"
 
 #include <QByteArrayView>
+
 #include <optional>
 
 namespace castello {
@@ -34,10 +35,12 @@ enum class YamlDialect {
 /// libyaml decides what is valid, because Talos, Kubernetes and Flux read with a port of it.
 /// Earlier releases also read what only yaml-cpp accepts. With `tolerated`, such a text is still
 /// read, and libyaml's objection is stored there.
-[[nodiscard]] std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
-    QByteArrayView text, YamlDialect dialect = YamlDialect::Strict, std::optional<YamlError> *tolerated = nullptr);
+[[nodiscard]] std::expected<QList<YamlValue>, YamlError> readYamlDocuments(QByteArrayView text,
+    YamlDialect dialect = YamlDialect::Strict,
+    std::optional<YamlError> *tolerated = nullptr);
 
 /// As above for a text that must hold exactly one document.
-[[nodiscard]] std::expected<YamlValue, YamlError> readYaml(QByteArrayView text, std::optional<YamlError> *tolerated = nullptr);
+[[nodiscard]] std::expected<YamlValue, YamlError> readYaml(
+    QByteArrayView text, std::optional<YamlError> *tolerated = nullptr);
 
 } // namespace castello

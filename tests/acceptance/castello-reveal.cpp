@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/folders.h"
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/opening/target.h"
 #include "backends/secrets/keystores/keystore.h"
 #include "backends/secrets/processsecurity.h"
 #include "backends/secrets/sops/sopsfile.h"
@@ -43,7 +43,8 @@ void printValues(const QString &path, const YamlValue &value)
     }
     const bool isPublic = path.endsWith(".crt"_L1) || path.endsWith(".id"_L1)
         || path.contains("certificate"_L1) || path.endsWith(".name"_L1);
-    if (!value.isScalar() || isPublic) {
+    // The secrets in a machine config are those of the bundle; its other lines are in any preview.
+    if (!value.isScalar() || isPublic || value.text().contains(u"\nmachine:\n")) {
         return;
     }
     print(path, someLine(value.text()));

@@ -70,7 +70,8 @@ class BothSkies(SampleCase):
         self.castello("plan", *IN_THE_CLOUD)
         self.castello("plan", *on_lab())
         self.assertIn("2 of 2 machines Ready", self.castello("status", *IN_THE_CLOUD).out)
-        self.assertIn("“castello health FILE --provider lab/cloud --all”", self.castello("logs", "nobody", *IN_THE_CLOUD, code=1).err)
+        self.assertIn(f"“castello health {self.castle} --all --provider lab/cloud”",
+                      self.castello("logs", "nobody", *IN_THE_CLOUD, code=1).err)
         self.assertEqual(len({path.read_text() for path in self.bench.folder.rglob("talos/secrets.sops.yaml")}), 2)
 
     def test_4_git_differs_in_what_the_report_lists(self):
@@ -83,14 +84,15 @@ class BothSkies(SampleCase):
             "infrastructure/NAME/controllers/traefik/traefik.yaml"])
 
     def test_5_moves_there_and_leaves_nothing(self):
-        self.assertIn("is “castello destroy FILE --provider lab”, for tazlab-cloud “castello destroy FILE --provider lab/cloud”",
+        destroy = f"castello destroy {self.castle}"
+        self.assertIn(f"is “{destroy} --provider lab”, for tazlab-cloud “{destroy} --provider lab/cloud”",
                       self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err)
         self.castello("destroy", "--yes", *IN_THE_CLOUD)
         self.assertEqual(self.bench.control(request="status")["aws"], [])
         self.castello("plan", *on_lab())
         self.ok(self.bench.lab("aws", "sold-out", "t3.xlarge"))
         stuck = self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err
-        self.assertRegex(stuck, "“castello destroy FILE --provider lab/cloud --without-data”.*at-cloud.*“castello deploy FILE --provider lab”")
+        self.assertRegex(stuck, f"“{destroy} --without-data --provider lab/cloud”.*at-cloud.*“castello deploy {self.castle} --provider lab”")
         self.castello("set", "groups.worker.instanceType", "t3a.xlarge")
         moved = self.castello("move", "--to", "cloud", "--yes", *on_lab())
         self.assertIn("lives as tazlab-cloud", moved.out)

@@ -121,7 +121,7 @@ bool benchMemory(double speed)
     Workspace *workspace = stage.window->workspace();
     CastleMonitor &monitor = workspace->monitor;
     stage.window->openSample();
-    workspace->run.setSpeed(speed);
+    workspace->access.setSpeed(speed);
     QObject::connect(
         &workspace->run, &RunController::planReady, &workspace->run, &RunController::carryOut);
     workspace->run.makePlan(Plan::Purpose::Deploy);

@@ -131,17 +131,31 @@ bool runsBack(const QString &file, const QString &included)
         {QRegularExpression(u"^model/(castle|edit|validate)/"_s), u"model/document/"_s},
         {QRegularExpression(u"^app/(panels|run|widgets|window)/"_s), u"app/cli/"_s},
         {QRegularExpression(u"^app/(cli|panels|providers|run|widgets)/"_s), u"app/window/"_s},
-        // Nor by way of a header: a step has the Cluster.
-        {QRegularExpression(u"^backends/engine/(steps/|.*\\.h$)"_s), u"backends/engine/site.h"_s},
+        // A header has the SitePointer, which keeps the clients out of most units.
+        {QRegularExpression(u"^backends/engine/.*\\.h$"_s), u"backends/engine/core/site.h"_s},
     };
     return std::ranges::any_of(table, [&](const auto &arrow) {
         return included.startsWith(arrow.second) && file.contains(arrow.first);
     });
 }
 
+/// A folder of the engine includes only itself and those before it, so there are no cycles.
+bool breaksEngineOrder(const QString &file, const QString &included)
+{
+    static const QStringList order
+        = u"core secrets etcd volumes machines upgrade flux observation "
+          "export preflight workflow upkeep health operations report"_s.split(u' ');
+    if (!file.startsWith(u"backends/engine/") || !included.startsWith(u"backends/engine/")) {
+        return false;
+    }
+    const qsizetype needed = order.indexOf(included.section(u'/', 2, 2));
+    return needed < 0 || needed > order.indexOf(file.section(u'/', 2, 2));
+}
+
 bool isAllowed(const QString &file, const QString &included)
 {
-    if (entersAProvider(file, included) || runsBack(file, included)) {
+    if (entersAProvider(file, included) || breaksEngineOrder(file, included)
+        || runsBack(file, included)) {
         return false;
     }
     const Layer *layer = layerOf(file);
@@ -234,7 +248,7 @@ void TestLayering::forbiddenArrowsAreFound_data()
         false);
     row("no backend knows the engine",
         u"backends/run/a.cpp"_s,
-        u"backends/engine/engine.h"_s,
+        u"backends/engine/workflow/engine.h"_s,
         false);
     row("the engine knows no provider by name",
         u"backends/engine/a.cpp"_s,
@@ -242,7 +256,7 @@ void TestLayering::forbiddenArrowsAreFound_data()
         false);
     row("a provider knows no engine",
         u"backends/providers/proxmox/a.cpp"_s,
-        u"backends/engine/cluster.h"_s,
+        u"backends/engine/core/cluster.h"_s,
         false);
     row("no provider knows another",
         u"backends/providers/aws/a.cpp"_s,
@@ -256,9 +270,21 @@ void TestLayering::forbiddenArrowsAreFound_data()
         u"model/plan/a.cpp"_s,
         u"model/providers/proxmox/vmids.h"_s,
         false);
-    row("no step knows the site",
-        u"backends/engine/steps/a.cpp"_s,
-        u"backends/engine/site.h"_s,
+    row("no header of the engine knows the site",
+        u"backends/engine/flux/a.h"_s,
+        u"backends/engine/core/site.h"_s,
+        false);
+    row("a feature uses one below it",
+        u"backends/engine/flux/a.cpp"_s,
+        u"backends/engine/volumes/b.h"_s,
+        true);
+    row("a feature knows none above it",
+        u"backends/engine/volumes/a.cpp"_s,
+        u"backends/engine/flux/b.h"_s,
+        false);
+    row("a new folder of the engine needs its place in the order",
+        u"backends/engine/other/a.cpp"_s,
+        u"backends/engine/core/cluster.h"_s,
         false);
     row("the window knows no command line", u"app/run/a.cpp"_s, u"app/cli/showplan.h"_s, false);
     row("the engine knows the rest",
@@ -286,10 +312,13 @@ void TestLayering::forbiddenArrowsAreFound_data()
         u"backends/lab/client/labclient.h"_s,
         false);
     row("views know no backend", u"qml/canvas/a.cpp"_s, u"backends/async/async.h"_s, false);
-    row("the program knows everything", u"app/a.cpp"_s, u"backends/engine/engine.h"_s, true);
+    row("the program knows everything",
+        u"app/a.cpp"_s,
+        u"backends/engine/workflow/engine.h"_s,
+        true);
     row("nothing knows the program", u"backends/engine/a.cpp"_s, u"app/commands.h"_s, false);
     row("nothing knows the tests", u"model/plan/a.cpp"_s, u"tests/support/shared.h"_s, false);
-    row("generated files are not judged", u"backends/talos/a.cpp"_s, u"machine.qpb.h"_s, true);
+    row("generated files are not judged", u"backends/talos/a.cpp"_s, u"machine.pb.h"_s, true);
     row("a new backend needs a line in the table",
         u"backends/other/a.cpp"_s,
         u"model/net/cidr.h"_s,

@@ -65,6 +65,10 @@ const QList<Rule> &rules()
             QRegularExpression(u"\\b(TODO|FIXME|XXX)\\b(?!\\(#\\d+\\))"_s),
             kCode,
             {u"tests/gates/"_s}},
+        {"a question for the lab below backends/opening",
+            QRegularExpression(u"\\b(isLab|Place::Lab|isRehearsal)\\b"_s),
+            kCode,
+            {u"app/"_s, u"backends/opening/"_s, u"tests/"_s}},
     };
     return table;
 }
@@ -137,6 +141,8 @@ void TestWording::rulesFindWhatTheyForbid_data()
     QTest::newRow("a category") << 2 << u"qCDebug(lcRun) << x;"_s << false;
     QTest::newRow("property var") << 3 << u"    property var items"_s << true;
     QTest::newRow("old handler") << 4 << u"    onMoved: function(x) {"_s << true;
+    QTest::newRow("the lab") << 6 << u"if (site.isLab) {"_s << true;
+    QTest::newRow("a label") << 6 << u"isLabelName(key)"_s << false;
     QTest::newRow("a wish") << 5 << u"// TODO make it better"_s << true;
     QTest::newRow("a wish with an issue") << 5 << u"// TODO(#7) make it better"_s << false;
 }

@@ -145,7 +145,7 @@ void TestReleasedFiles::machinesKeepTheirIdentity()
 void TestReleasedFiles::aSavedPlanIsRead()
 {
     cli::Arguments arguments;
-    arguments.isRehearsal = true;
+    arguments.target.place = Place::Lab;
     const auto plan
         = cli::readSavedPlan(released(u"castle/plan.saved.json"_s), castle(), arguments);
     QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));

@@ -5,7 +5,7 @@
 
 #include "backends/engine/etcd/etcdbackups.h"
 #include "backends/engine/health/healthrecords.h"
-#include "backends/engine/upkeep/exports.h"
+#include "backends/engine/secrets/exports.h"
 #include "backends/run/history.h"
 #include "model/document/castledocument.h"
 #include "model/volumes/volumelist.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/opening/target.h"
 #include "tests/support/await.h"
 #include "tests/support/timeouts.h"
 

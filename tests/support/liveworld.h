@@ -22,6 +22,7 @@ inline void showEveryState(LiveState &live, const Castle &castle)
         const auto state = ItemState(next++ % (int(ItemState::Gone) + 1));
         if (isTrouble(state) && state != ItemState::Failed) {
             troubles.insert(machinePath(machine), state);
+            troubles.insert(machine.id.uuid.toString(), state);
         }
         const QSet<ItemState> exists {ItemState::Changing,
             ItemState::Leaving,
@@ -65,8 +66,7 @@ inline void showEveryState(LiveState &live, const Castle &castle)
             .usedCores = 30,
             .usedMemory = Mebibytes::fromGibibytes(60),
             .usedDisk = Mebibytes::fromGibibytes(700)});
-    live.setWorld(view);
-    live.setTroubles(troubles, 0, castle);
+    live.publish({view, troubles});
     live.setPlan(plan);
     live.beginRun();
     for (const RunEvent &event : events) {

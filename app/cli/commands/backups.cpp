@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/volumes/backupnow.h"
-#include "backends/engine/volumes/takeback.h"
+#include "backends/engine/operations/backupnow.h"
+#include "backends/engine/operations/takeback.h"
 #include "model/base/text.h"
 
 #include <QJsonArray>

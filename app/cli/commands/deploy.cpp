@@ -5,8 +5,8 @@
 #include "app/cli/runsite.h"
 #include "app/cli/savedplan.h"
 #include "app/cli/showport.h"
-#include "backends/engine/castleage.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/core/castleage.h"
+#include "backends/engine/observation/observer.h"
 #include "model/base/text.h"
 
 #include <QLocale>
@@ -53,19 +53,17 @@ Async<int> deploy(Arguments arguments, const Console *console, std::stop_token s
     if (!opened) {
         co_return std::unexpected(opened.error());
     }
-    Consent consent {arguments.isConfirmed};
+    DeployOptions options {.allowsDataLoss = arguments.allowsDataLoss};
     if (!arguments.agreedPlan.isEmpty()) {
         auto plan = readSavedPlan(arguments.agreedPlan, opened->document, arguments);
         if (!plan) {
             co_return std::unexpected(std::move(plan).error());
         }
-        consent = {false, *std::move(plan)};
+        options.confirmed = *std::move(plan);
     }
-    consent.toDataLoss = arguments.allowsDataLoss;
     CASTELLO_CO_TRY(site, openSite(arguments, *opened, stop));
     introduceCloud(*console, opened->castle, *site);
-    CASTELLO_CO_TRY(code, runSite(site, Plan::Purpose::Deploy, consent, console, stop));
-    co_return code;
+    co_return co_await runSite(site, options, arguments.isConfirmed, console, stop);
 }
 
 Async<int> destroy(Arguments arguments, const Console *console, std::stop_token stop)
@@ -81,9 +79,8 @@ Async<int> destroy(Arguments arguments, const Console *console, std::stop_token 
             co_return 0;
         }
     }
-    const Consent consent {arguments.isConfirmed, {}, arguments.isWithoutData};
-    CASTELLO_CO_TRY(code, runSite(site, Plan::Purpose::Destroy, consent, console, stop));
-    co_return code;
+    const DeployOptions options {Plan::Purpose::Destroy, arguments.isWithoutData};
+    co_return co_await runSite(site, options, arguments.isConfirmed, console, stop);
 }
 
 } // namespace castello::cli

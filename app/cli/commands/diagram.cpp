@@ -21,7 +21,7 @@ Async<int> diagram(Arguments arguments, const Console *console, std::stop_token)
     const QString file = arguments.positional.first();
     const auto opened = openCastle(file, *console);
     const auto target = opened.and_then([&arguments](const OpenedCastle &it) {
-        return checkedCastleAt(it.castle, arguments.provider);
+        return checkedCastleAt(it.castle, arguments.target.provider);
     });
     if (!target) {
         co_return std::unexpected(target.error());

@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/engine.h"
 #include "backends/engine/etcd/etcdkeeping.h"
-#include "backends/engine/etcd/recovery.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/recovery.h"
 #include "model/base/shellword.h"
 #include "model/base/text.h"
 #include "model/generate/storagemachines.h"
@@ -132,7 +131,7 @@ Async<int> snapshot(Arguments arguments, const Console *console, std::stop_token
     console->print(Text::tr("etcd snapshot saved to %1 (%2).", "file, size")
             .arg(QDir::toNativeSeparators(kept.backup.path),
                 QLocale().formattedDataSize(kept.backup.bytes)));
-    if (!site->isLab) {
+    if (!arguments.target.isLab()) {
         console->print(
             Text::tr("An operator opens it by hand: age -d -i IDENTITY-FILE %1 > etcd.db")
                 .arg(shellWord(QDir::toNativeSeparators(kept.backup.path))));
@@ -151,32 +150,33 @@ Async<int> recover(Arguments arguments, const Console *console, std::stop_token 
         co_return std::unexpected(opened.error());
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
-    const auto journal = takeJournal(*site); // no run meanwhile
-    if (!journal) {
-        co_return std::unexpected(journal.error());
-    }
-    CASTELLO_CO_TRY(recovery, proposeRecovery(site, arguments.from, stop));
-    if (!recovery.isRestored) {
-        show(*site, recovery, *console);
-        if (!arguments.isConfirmed) {
-            const auto consent = console->confirm(
-                Text::tr("Type the castle's name to go ahead:"), site->castle.name);
-            if (!consent) {
-                co_return std::unexpected(consent.error());
-            }
+    RecoveryWorkflow workflow(site, arguments.from);
+    const EtcdRecovery &recovery = workflow.recovery;
+    WorkflowView view;
+    view.showProposal = [&] {
+        if (!recovery.isRestored) {
+            show(*site, recovery, *console);
         }
+    };
+    if (!arguments.isConfirmed) {
+        view.confirm = [&] {
+            return console->confirm(
+                Text::tr("Type the castle's name to go ahead:"), site->castle.name);
+        };
     }
-    const auto say = [console](const QString &condition) { console->note(u"… "_s + condition); };
-    CASTELLO_CO_CHECK(recoverEtcd(recovery, say, stop));
-    console->print(Text::tr("etcd is back. “castello deploy” makes the control planes that are "
-                            "missing and waits until all is well."));
+    view.say = [console](const QString &condition) { console->note(u"… "_s + condition); };
+    CASTELLO_CO_CHECK(workflow.perform(view, stop));
+    console->print(
+        Remedy(Text::tr("To create the missing control planes and wait for the cluster, run"),
+            site->suggest(Suggestion::Deploy))
+            .after(Text::tr("etcd is back.")));
     const QStringList workers = workersToRestart(recovery);
     if (!workers.isEmpty()) {
         console->print(Text::tr("The workers still cache objects that are newer than the snapshot. "
                                 "After the deploy, restart them one at a time:"));
     }
     for (const QString &worker : workers) {
-        console->print(u"  “castello restart FILE %1”"_s.arg(worker));
+        console->print(u"  "_s + site->suggest(Suggestion::Restart, {worker}).toString());
     }
     console->printJson(toJson(recovery));
     co_return 0;

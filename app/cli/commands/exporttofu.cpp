@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/files/tofu.h"
+#include "backends/engine/export/tofu.h"
 #include "model/base/text.h"
 
 #include <QDir>
@@ -32,7 +32,7 @@ Async<int> exportTofuProject(Arguments arguments, const Console *console, std::s
         console->print(
             Text::tr("Its first apply takes over %n machine(s).", nullptr, written.living));
     }
-    if (site->isLab) {
+    if (arguments.target.isLab()) {
         console->print(Text::tr(
             "It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there."));
     }

@@ -5,9 +5,9 @@
 #include "app/cli/showdoctor.h"
 #include "app/cli/showstatus.h"
 #include "backends/engine/flux/fluxcontrol.h"
-#include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/flux/workloads.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/secrets/fluxkeys.h"
 #include "model/base/text.h"
 #include "model/doctor/fluxunits.h"
 #include "model/generate/flux/generateflux.h"
@@ -110,7 +110,7 @@ Async<int> fluxDoctor(Arguments arguments, const Console *console, std::stop_tok
     if (files.branch.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
             Text::tr("the workloads repository is empty; deploy first, or name the folder that "
-                     "“castello generate” writes"));
+                     "the generate command writes"));
     }
     co_return showDoctor(*console,
         files.branch,

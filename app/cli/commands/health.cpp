@@ -49,7 +49,8 @@ Async<int> lookInside(Arguments arguments,
 }
 
 /// By a workload's name, one of its pods.
-Result<UsageSeries> findUsage(const QList<UsageSeries> &usage, const QString &name)
+Result<UsageSeries> findUsage(
+    const QList<UsageSeries> &usage, const QString &name, const CommandScope &scope)
 {
     for (const bool isExact : {true, false}) {
         for (const UsageSeries &series : usage) {
@@ -59,9 +60,9 @@ Result<UsageSeries> findUsage(const QList<UsageSeries> &usage, const QString &na
             }
         }
     }
-    return failure(ErrorCode::NotFound,
-        Text::tr("Nothing called “%1” was measured; “castello top FILE --all” lists what is")
-            .arg(name));
+    return failureWithRemedy(ErrorCode::NotFound,
+        Text::tr("Nothing called “%1” was measured").arg(name),
+        {Text::tr("To list what is, run"), SuggestedCommand {Suggestion::TopOfAll, scope}});
 }
 
 } // namespace
@@ -141,7 +142,7 @@ Async<int> top(Arguments arguments, const Console *console, std::stop_token stop
             showUsage(*console, current, arguments.isAll);
             return 0;
         }
-        return findUsage(current + news.usage->values(), name)
+        return findUsage(current + news.usage->values(), name, arguments.scope())
             .transform([&](const UsageSeries &series) {
                 showUsageOverTime(
                     *console, series, std::exchange(*shownUntil, series.points.last().time));

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/files/generate.h"
-#include "backends/engine/upkeep/exports.h"
+#include "backends/engine/export/generate.h"
+#include "backends/engine/secrets/exports.h"
 #include "model/base/text.h"
 
 #include <QFileInfo>

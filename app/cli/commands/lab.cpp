@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
-#include "backends/engine/files/filewriter.h"
-#include "backends/engine/folders.h"
+#include "backends/engine/core/filewriter.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/opening/target.h"
 #include "backends/secrets/keystores/keystore.h"
 #include "model/base/text.h"
 

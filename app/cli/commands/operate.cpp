@@ -3,7 +3,7 @@
 // castello restart, cordon, drain, uncordon, scale, out-of-service and restore.
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/health/operations.h"
+#include "backends/engine/operations/operations.h"
 #include "model/base/text.h"
 
 #include <QJsonArray>
@@ -51,29 +51,28 @@ Async<int> operate(Arguments arguments, const Console *console, std::stop_token 
         co_return std::unexpected(operation.error());
     }
     CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));
-    CASTELLO_CO_TRY(told, planOperation(site, *operation, stop));
-    console->print(told.title + u':');
-    for (const QString &step : std::as_const(told.steps)) {
-        console->print(u"  ~ "_s + step);
-    }
-    for (const QString &consequence : std::as_const(told.consequences)) {
-        console->print(consequence);
-    }
-    const bool isRefused
-        = !told.unprovenHost.isEmpty() && !arguments.isHostOff; // below, whatever is answered
-    if (const auto consent = arguments.isConfirmed || isRefused
-            ? Result<void>()
-            : console->confirm(Text::tr("Go ahead? Type yes:"), u"yes"_s);
-        !consent) {
-        co_return std::unexpected(consent.error());
+    OperationWorkflow workflow(site, *operation);
+    const OperationPlan &told = workflow.told;
+    WorkflowView view;
+    view.showProposal = [&] {
+        console->print(told.title + u':');
+        for (const QString &step : told.steps) {
+            console->print(u"  ~ "_s + step);
+        }
+        for (const QString &consequence : told.consequences) {
+            console->print(consequence);
+        }
+    };
+    if (!arguments.isConfirmed) {
+        view.confirm = [&] { return console->confirm(Text::tr("Go ahead? Type yes:"), u"yes"_s); };
     }
     QString last;
-    const std::function<void(const QString &)> say = [console, &last](const QString &words) {
+    view.say = [console, &last](const QString &words) {
         if (std::exchange(last, words) != words) {
             console->note(words);
         }
     };
-    CASTELLO_CO_CHECK(performOperation(site, *operation, told, say, stop));
+    CASTELLO_CO_CHECK(workflow.perform(view, stop));
     console->print(Text::tr("Done."));
     console->printJson({{u"operation"_s, arguments.command},
         {u"target"_s, operation->target},

@@ -5,8 +5,8 @@
 #include "app/cli/savedplan.h"
 #include "app/cli/showplan.h"
 #include "app/cli/showport.h"
-#include "backends/engine/engine.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/workflow/engine.h"
 #include "model/plan/planjson.h"
 
 namespace castello::cli {

@@ -5,11 +5,9 @@
 #include "app/cli/runsite.h"
 #include "app/cli/showplan.h"
 #include "app/cli/showport.h"
-#include "backends/engine/errorsat.h"
-#include "backends/engine/move.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/move.h"
 #include "model/base/text.h"
-#include "model/text/suggestions.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -37,11 +35,11 @@ std::unexpected<Error> missingCloud(const Castle &castle, const QString &provide
 Result<QString> sourceOfMove(const Castle &castle, const Arguments &arguments)
 {
     const QStringList clouds = cloudsOf(castle);
-    const QString source
-        = !arguments.provider.isEmpty() || clouds.contains(arguments.target) || clouds.size() != 1
-        ? arguments.provider
+    const QString source = !arguments.target.provider.isEmpty()
+            || clouds.contains(arguments.destination) || clouds.size() != 1
+        ? arguments.target.provider
         : clouds.first();
-    if (castleAt(castle, source) == castleAt(castle, arguments.target)) {
+    if (castleAt(castle, source) == castleAt(castle, arguments.destination)) {
         return failure(ErrorCode::InvalidInput,
             Text::tr("a move goes between a cloud and the castle's other providers; --provider "
                      "says where it lives now, and is “lab” for a rehearsal"));
@@ -90,9 +88,8 @@ void showOutlook(
 Async<SitePointer> siteFor(
     Arguments arguments, const OpenedCastle &opened, const QString &provider, std::stop_token stop)
 {
-    arguments.provider = cloudsOf(opened.castle).contains(provider) ? provider : QString();
-    return withErrorsAt(providerArgument(arguments.isLab(), arguments.provider),
-        openSite(arguments, opened, std::move(stop)));
+    arguments.target.provider = cloudsOf(opened.castle).contains(provider) ? provider : QString();
+    return openSite(arguments, opened, std::move(stop));
 }
 
 /// For a move that is held up while the source is off.
@@ -101,10 +98,30 @@ QString wayBack(const Site &source, const Site &target)
     return Text::tr("%1 is switched off and has its data. To give up the move: %2, delete %3 if it "
                     "is there, then %4.")
         .arg(source.castle.name,
-            suggestedAt(target.providerArgument(), u"“castello destroy FILE --without-data”"_s),
+            u"“%1”"_s.arg(target.suggest(Suggestion::DestroyWithoutData).toString()),
             QDir::toNativeSeparators(
                 QDir(target.filesFolder).filePath(ownFile(target.castle, kVolumeListFile))),
-            suggestedAt(source.providerArgument(), u"“castello deploy FILE”"_s));
+            u"“%1”"_s.arg(source.suggest(Suggestion::Deploy).toString()));
+}
+
+/// What the user can do about a move that did not finish; may be empty.
+QString adviceAfter(const MoveWorkflow &move,
+    const Result<Workflow::End> &end,
+    const Site &source,
+    const Site &target)
+{
+    const auto code = end ? std::nullopt : std::optional(end.error().code);
+    if (move.stage == MoveStage::Arrival && (end || code == ErrorCode::Unreachable)) {
+        return move.outlook.canGoBack ? wayBack(source, target) : QString();
+    }
+    if (move.stage == MoveStage::Departure && end) {
+        return Remedy(Text::tr("To give up the move and start them again, run"),
+            source.suggest(Suggestion::Deploy))
+            .after(Text::tr("The applications of %1 may be down.").arg(source.castle.name));
+    }
+    return move.stage && code == ErrorCode::Cancelled
+        ? Text::tr("The move is not finished; run the same command again.")
+        : QString();
 }
 
 } // namespace
@@ -115,10 +132,10 @@ Async<int> port(Arguments arguments, const Console *console, std::stop_token)
     if (!opened) {
         co_return std::unexpected(opened.error());
     }
-    if (!cloudsOf(opened->castle).contains(arguments.target)) {
-        co_return missingCloud(opened->castle, arguments.target);
+    if (!cloudsOf(opened->castle).contains(arguments.destination)) {
+        co_return missingCloud(opened->castle, arguments.destination);
     }
-    const PortReport report = portReport(opened->castle, arguments.target);
+    const PortReport report = portReport(opened->castle, arguments.destination);
     showPortReport(*console, report);
     QJsonArray rows;
     for (const PortRow &row : report.rows) {
@@ -136,81 +153,42 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
     const auto from
         = opened
               .and_then([&](const OpenedCastle &it) {
-                  return checkedCastleAt(it.castle, arguments.target);
+                  return checkedCastleAt(it.castle, arguments.destination);
               })
               .and_then([&](const Castle &) { return sourceOfMove(opened->castle, arguments); });
     if (!from) {
         co_return std::unexpected(from.error());
     }
     CASTELLO_CO_TRY(source, siteFor(arguments, *opened, *from, stop));
-    CASTELLO_CO_TRY(target, siteFor(arguments, *opened, arguments.target, stop));
-    const auto sourceJournal = takeJournal(*source);
-    const auto targetJournal
-        = sourceJournal.and_then([&](const auto &) { return takeJournal(*target); });
-    if (!targetJournal) {
-        co_return std::unexpected(targetJournal.error());
-    }
-    CASTELLO_CO_TRY(outlook, checkMove(source, target, arguments.isWithoutData, stop));
-    if (!outlook.hasArrived) {
+    CASTELLO_CO_TRY(target, siteFor(arguments, *opened, arguments.destination, stop));
+    MoveWorkflow move(source, target, arguments.isWithoutData);
+    WorkflowView view = consoleView(console);
+    view.showProposal = [&] {
+        if (move.outlook.hasArrived) {
+            return;
+        }
         if (target->castle.replica) {
-            showPortReport(*console, portReport(opened->castle, arguments.target));
+            showPortReport(*console, portReport(opened->castle, arguments.destination));
         }
-        showOutlook(*console, outlook, *source, *target);
-    }
-    if (const auto consent = arguments.isConfirmed || outlook.hasArrived
-            ? Result<void>()
-            : console->confirm(
-                  Text::tr("Type the castle's name to go ahead:"), opened->castle.name);
-        !consent) {
-        co_return std::unexpected(consent.error());
-    }
-    const auto say = [console](const QString &line) { console->note(line); };
-    const auto showWayBack = [&] {
-        if (outlook.canGoBack) {
-            console->note(wayBack(*source, *target));
-        }
+        showOutlook(*console, move.outlook, *source, *target);
     };
-    // Where nobody was asked, no stage may run.
-    for (auto done = outlook.hasArrived ? std::optional(MoveStage::Clearing) : std::nullopt;;) {
-        const auto found = co_await nextOfMove(source, target, arguments.isWithoutData, say, stop);
-        if (!found) {
-            if (done == MoveStage::Arrival && found.error().code == ErrorCode::Unreachable) {
-                showWayBack();
-            } else if (done && found.error().code == ErrorCode::Cancelled) {
-                console->note(Text::tr("The move is not finished; run the same command again."));
-            }
-            co_return std::unexpected(found.error());
+    if (!arguments.isConfirmed) {
+        view.confirm = [&] {
+            return console->confirm(
+                Text::tr("Type the castle's name to go ahead:"), opened->castle.name);
+        };
+    }
+    view.runBegins = [&, begin = view.runBegins](const PlannedWorld &planned) {
+        console->print(headingOf(*move.stage, move.outlook, *source, *target));
+        showPlan(*console, planned.plan);
+        begin(planned);
+    };
+    const auto end = co_await move.perform(view, stop);
+    if (end != Workflow::End::Complete) {
+        if (const QString advice = adviceAfter(move, end, *source, *target); !advice.isEmpty()) {
+            console->note(advice);
         }
-        const MoveStep &next = *found;
-        if (next.stage == MoveStage::Done) {
-            break;
-        }
-        const Site &site = next.stage == MoveStage::Arrival ? *target : *source;
-        const Console there(console->isJson(), site.providerArgument());
-        there.print(headingOf(next.stage, outlook, *source, *target));
-        showPlan(there, next.planned->plan);
-        if (done >= next.stage) {
-            co_return failure(ErrorCode::Unexpected,
-                Text::tr(
-                    "this is still pending although it ran, so the move stops here; run it again"));
-        }
-        CASTELLO_CO_TRY(isComplete,
-            withErrorsAt(site.providerArgument(),
-                runShown(*next.planned,
-                    next.stage == MoveStage::Arrival ? *targetJournal : *sourceJournal,
-                    &there,
-                    stop)));
-        if (!isComplete) {
-            if (next.stage == MoveStage::Arrival) {
-                showWayBack();
-            } else if (next.stage == MoveStage::Departure) {
-                there.note(Text::tr("The applications of %1 may be away. To give up the move, "
-                                    "“castello deploy FILE” lets them run again.")
-                        .arg(site.castle.name));
-            }
-            co_return 1;
-        }
-        done = next.stage;
+        co_return end.transform([](Workflow::End) { return 1; });
     }
     CASTELLO_CO_TRY(there, locate(target, stop));
     console->print(Text::tr("Done: the castle lives as %1.").arg(target->castle.name));

@@ -5,8 +5,8 @@
 #include "app/cli/runsite.h"
 #include "app/cli/showstatus.h"
 #include "app/cli/writefiles.h"
-#include "backends/engine/folders.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/opening/target.h"
 
 #include <QCoreApplication>
 
@@ -27,12 +27,12 @@ Async<int> rehearse(Arguments arguments, const Console *console, std::stop_token
         "Nothing leaves this computer.")
             .arg(site->castle.name)
             .arg(site->speed));
-    CASTELLO_CO_TRY(code, runSite(site, Plan::Purpose::Deploy, Consent {true}, console, stop));
+    CASTELLO_CO_TRY(code, runSite(site, DeployOptions(), true, console, stop));
     if (code != 0) {
         co_return code;
     }
     CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
-    showStatus(*console, *cluster);
+    showStatus(*console, *cluster, arguments.target);
     CASTELLO_CO_CHECK(writeFiles(site, rehearsalFolder(site->castle), console, stop));
     console->print(QCoreApplication::translate("castello::cli",
         "Try: castello plan %1 --provider lab; castello destroy %1 --provider lab; castello lab "

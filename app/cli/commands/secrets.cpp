@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "model/base/text.h"
 

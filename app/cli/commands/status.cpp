@@ -3,7 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/showstatus.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
 
 namespace castello::cli {
 
@@ -15,7 +15,7 @@ Async<int> status(Arguments arguments, const Console *console, std::stop_token s
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
     CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
-    showStatus(*console, *cluster);
+    showStatus(*console, *cluster, arguments.target);
     co_return 0;
 }
 

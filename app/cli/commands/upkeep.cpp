@@ -5,7 +5,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
 #include "backends/engine/upkeep/publishedversions.h"
 #include "model/base/text.h"
 #include "model/versions/offers.h"
@@ -49,6 +49,9 @@ Async<int> versions(Arguments arguments, const Console *console, std::stop_token
     CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
     CASTELLO_CO_TRY(published, renewPublishedVersions(site, stop));
     console->print(offerLines(*site, published).join(u'\n'));
+    if (arguments.target.isLab()) {
+        console->print(Text::tr("The lab's Image Factory makes its versions up."));
+    }
     QJsonObject available;
     for (const VersionOffer &offer : versionOffers(site->castle, published)) {
         available[offer.key] = offer.offered;

@@ -82,7 +82,7 @@ QWidget *HistoryPanel::makeTree()
 
 void HistoryPanel::reload()
 {
-    m_reading.setFuture(QtConcurrent::run(readHistory, m_workspace->run.journalFolder()));
+    m_reading.setFuture(QtConcurrent::run(readHistory, m_workspace->access.journalFolder()));
 }
 
 void HistoryPanel::showRuns(const QList<RunRecord> &runs)

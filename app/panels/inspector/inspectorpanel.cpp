@@ -55,7 +55,7 @@ InspectorPanel::InspectorPanel(Workspace *workspace, QWidget *parent)
     connect(&workspace->live, &LiveState::planChanged, this, &InspectorPanel::showFindings);
     connect(&workspace->live, &LiveState::worldChanged, this, &InspectorPanel::showActions);
     connect(&workspace->run, &RunController::offersChanged, this, &InspectorPanel::showFacts);
-    connect(&workspace->run, &RunController::placeChanged, this, &InspectorPanel::showActions);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, &InspectorPanel::showActions);
     connect(&workspace->live, &LiveState::itemChanged, this, [this](const QString &path) {
         if (m_workspace->selection.current() == path) {
             showFacts();
@@ -342,7 +342,7 @@ void InspectorPanel::showFacts()
     const QStringList paths = m_workspace->selection.paths();
     const bool isOne = paths.size() <= 1;
     const QStringList published = paths.value(0).isEmpty()
-        ? publishedVersions(m_workspace->run.journalFolder())
+        ? publishedVersions(m_workspace->access.journalFolder())
         : QStringList();
     QList<InspectorFact> now = isOne
         ? factsOf(m_workspace->session.castle(), m_workspace->live, paths.value(0), published)

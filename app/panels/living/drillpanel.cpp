@@ -19,12 +19,12 @@ using namespace Qt::StringLiterals;
 
 QString drillObstacle(const Workspace &workspace)
 {
-    if (workspace.run.place() != Place::Lab) {
+    if (workspace.access.place() != Place::Lab) {
         return DrillPanel::tr(
             "Drills run in the lab only: choose it as the provider, and deploy there.");
     }
-    return workspace.run.castle().replica ? DrillPanel::tr("The lab plays no drills in a cloud.")
-                                          : QString();
+    return workspace.access.castle().replica ? DrillPanel::tr("The lab plays no drills in a cloud.")
+                                             : QString();
 }
 
 DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
@@ -71,7 +71,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     connect(m_start, &QPushButton::clicked, this, &DrillPanel::start);
     connect(monitor().health(), &HealthModel::modelReset, this, &DrillPanel::listTargets);
     connect(&monitor(), &CastleMonitor::changed, this, &DrillPanel::showState);
-    connect(&workspace->run, &RunController::castleChanged, this, &DrillPanel::forget);
+    connect(&workspace->access, &SiteAccess::castleChanged, this, &DrillPanel::forget);
     connect(&workspace->run, &RunController::runStarted, this, &DrillPanel::forget);
     listTargets();
     forget();
@@ -105,7 +105,7 @@ void DrillPanel::start()
 {
     using namespace std::chrono_literals;
     const auto &world = m_workspace->live.world();
-    const auto site = m_workspace->run.livingSite();
+    const auto site = m_workspace->access.livingSite();
     if (m_job.isOn() || !world || !site || !drillObstacle(*m_workspace).isEmpty()) {
         return;
     }
@@ -174,7 +174,7 @@ void DrillPanel::forget()
 void DrillPanel::showState()
 {
     const bool canStart = !m_job.isOn() && drillObstacle(*m_workspace).isEmpty()
-        && monitor().phase() == CastleMonitor::Phase::Watching;
+        && monitor().phase() == CastleMonitor::Phase::Watching && !m_workspace->live.isRunning();
     if (!canStart && m_start->hasFocus()) {
         m_report->setFocus();
     }

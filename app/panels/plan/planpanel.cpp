@@ -129,7 +129,7 @@ void PlanPanel::showPlan()
     const bool isDestroy = plan.purpose == Plan::Purpose::Destroy;
     m_sum->setText(isDestroy && plan.isEmpty() ? tr("Nothing to destroy") : summaryText(plan));
     m_sum->setToolTip(m_sum->text()); // there may be less room than it needs
-    const QString time = expectedText(remainingTime(plan), m_workspace->run.clockFactor());
+    const QString time = expectedText(remainingTime(plan), m_workspace->access.clockFactor());
     m_time->setText(plan.isEmpty() ? QString() : tr("about %1").arg(time));
     m_time->setToolTip(m_time->text());
     m_time->setVisible(!plan.isEmpty());
@@ -183,7 +183,7 @@ void PlanPanel::carryOut()
 void PlanPanel::revealMachine(const QModelIndex &index)
 {
     const auto &machine = m_model->rowAt(index).machine;
-    const QList<Machine> machines = machinesOf(m_workspace->run.castle());
+    const QList<Machine> machines = machinesOf(m_workspace->access.castle());
     const auto it = std::ranges::find_if(
         machines, [&machine](const Machine &candidate) { return candidate.id == machine; });
     if (machine && it != machines.cend()) {

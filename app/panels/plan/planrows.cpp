@@ -342,7 +342,7 @@ QList<PlanRow> planRows(const Plan &plan)
     if (!unchanged.isEmpty()) {
         rows.append(unchangedRow(unchanged));
     }
-    for (const QString &note : plan.notes) {
+    for (const QString &note : plan.noteTexts()) {
         rows.append({PlanRow::Kind::Note,
             Action::NoOp,
             Text::tr("note", "line of a plan"),

@@ -64,7 +64,7 @@ PreviewPanel::PreviewPanel(Workspace *workspace, QWidget *parent)
     connect(m_tree, &FileTree::fileChosen, this, &PreviewPanel::chooseFile);
     connect(
         &workspace->session, &DocumentSession::documentChanged, this, &PreviewPanel::hideSecrets);
-    connect(&workspace->run, &RunController::placeChanged, this, &PreviewPanel::hideSecrets);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, &PreviewPanel::hideSecrets);
     connect(&workspace->selection, &Selection::changed, this, &PreviewPanel::followSelection);
     connectPage();
 }
@@ -192,7 +192,7 @@ void PreviewPanel::followSelection()
         return;
     }
     const QScopedValueRollback guard(m_isFollowing, true);
-    m_mustFollowAgain = m_source->input().castle != m_workspace->run.castle();
+    m_mustFollowAgain = m_source->input().castle != m_workspace->access.castle();
     chooseFile(fileOfItem(
         m_source->input().castle, m_source->state().preview, m_workspace->selection.current()));
 }

@@ -90,7 +90,7 @@ void PreviewPanel::whenAllowed(const QString &question, const std::function<void
         {u"useSecrets"_s,
             question,
             tr("Who has these keys can take the cluster over; nothing protects them outside of "
-               "this window. The encrypted files that “castello generate” writes are safe to "
+               "this window. The encrypted files that the generate command writes are safe to "
                "keep."),
             tr("&Go ahead")},
         then);

@@ -25,7 +25,7 @@ PreviewSource::PreviewSource(Workspace *workspace, QObject *parent)
     connect(&workspace->session, &DocumentSession::documentChanged, this, &PreviewSource::ask);
     connect(&workspace->session, &DocumentSession::pathChanged, this, &PreviewSource::ask);
     connect(&workspace->session, &DocumentSession::modifiedChanged, this, &PreviewSource::ask);
-    connect(&workspace->run, &RunController::placeChanged, this, &PreviewSource::ask);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, &PreviewSource::ask);
     connect(&workspace->run, &RunController::snapshotChanged, this, &PreviewSource::ask);
 }
 
@@ -48,10 +48,10 @@ void PreviewSource::ask()
 PreviewInput PreviewSource::inputNow() const
 {
     const DocumentSession &session = m_workspace->session;
-    return {m_workspace->run.castle(),
+    return {m_workspace->access.castle(),
         session.text(),
         session.path(),
-        m_workspace->run.journalFolder()};
+        m_workspace->access.journalFolder()};
 }
 
 void PreviewSource::make()

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/preview/previewstate.h"
 
-#include "app/run/deployedsnapshot.h"
-#include "backends/engine/files/filewriter.h"
+#include "backends/engine/core/filewriter.h"
+#include "backends/engine/workflow/deployedsnapshot.h"
 #include "model/generate/tofu/tofuproject.h"
 
 #include <QDir>

@@ -165,7 +165,7 @@ void RunPanel::begin(const Plan &plan)
     m_hasRun = true;
     m_report->hide();
     m_log->hide();
-    m_model->begin(plan, m_workspace->run.clockFactor());
+    m_model->begin(plan, m_workspace->access.clockFactor());
     m_tree->fitColumns();
     follow();
 }
@@ -264,7 +264,7 @@ void RunPanel::showProgress()
             ? tr("%1 · %2 · about %3 left", "steps · elapsed · remaining")
                   .arg(steps, durationText(now), durationText(left))
             : tr("%1 · %2", "steps · elapsed").arg(steps, durationText(now)));
-    if (const double factor = m_workspace->run.clockFactor(); factor > 1) {
+    if (const double factor = m_workspace->access.clockFactor(); factor > 1) {
         m_time->setText(tr("%1 · lab time, %2× faster", "steps and times · how fast the lab goes")
                 .arg(m_time->text())
                 .arg(factor));

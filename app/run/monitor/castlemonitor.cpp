@@ -2,10 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/monitor/castlemonitor.h"
 
-#include "backends/engine/errorsat.h"
 #include "backends/engine/health/healthwatch.h"
 #include "model/edit/itempath.h"
-#include "model/generate/storagemachines.h"
 #include "qml/workspace/selection.h"
 
 #include <QLocale>
@@ -21,12 +19,10 @@ struct WatchShare
 
 namespace {
 
-const QString kLonghornItem = QStringLiteral("components.longhorn");
-
 using TellNews = std::function<void(const HealthNews &)>;
 
 Async<void> watchCastle(
-    JobSite job, std::shared_ptr<WatchShare> share, TellNews relay, std::stop_token stop)
+    SiteRequest job, std::shared_ptr<WatchShare> share, TellNews relay, std::stop_token stop)
 {
     const TellNews tell = [relay](HealthNews news) {
         news.report.items = {};
@@ -43,8 +39,11 @@ Async<void> watchCastle(
     co_return co_await watchHealth(lookout, share->pace, tell, stop);
 }
 
-Async<void> readCastleLog(
-    JobSite job, LookoutPointer lookout, LogOrder order, LogListener listener, std::stop_token stop)
+Async<void> readCastleLog(SiteRequest job,
+    LookoutPointer lookout,
+    LogOrder order,
+    LogListener listener,
+    std::stop_token stop)
 {
     if (!lookout) {
         CASTELLO_CO_TRY(site, openLivingSite(job, stop));
@@ -62,26 +61,6 @@ bool mayLive(const WorldView &view)
             view.world.vms, [](const ObservedVm &vm) { return !vm.trouble.isEmpty(); });
 }
 
-/// Its own item and the services that it is part of; not the machines and hosts that it only runs
-/// on.
-QStringList pathsShowing(const HealthItem &item)
-{
-    QStringList paths = item.items;
-    const QString own = item.kind == HealthKind::Workload ? QString() : paths.value(0);
-    paths.removeIf([&own](const QString &path) {
-        return path != own && itemKindAt(path) < ItemKind::Endpoint;
-    });
-    return paths;
-}
-
-ItemState drawnAs(HealthState state)
-{
-    return state == HealthState::Failed   ? ItemState::Failed
-        : state == HealthState::Degraded  ? ItemState::Degraded
-        : state == HealthState::Suspended ? ItemState::Suspended
-                                          : ItemState::Unknown;
-}
-
 /// Whether the canvas shows such a change too.
 bool isDrawn(const HealthItem &item)
 {
@@ -96,14 +75,20 @@ CastleMonitor::CastleMonitor(RunController *run, LiveState *live, Selection *sel
     , m_selection(selection)
     , m_shared(std::make_shared<WatchShare>())
     , m_watch(run)
+    , m_poller(run, live)
 {
     connect(live, &LiveState::worldChanged, this, &CastleMonitor::followWorld);
-    connect(run, &RunController::looked, this, &CastleMonitor::followLook);
-    connect(run, &RunController::castleChanged, this, &CastleMonitor::forget);
-    connect(run, &RunController::runStarted, this, [this] { halt(Phase::Paused); });
+    connect(&m_poller, &WorldPoller::seen, this, &CastleMonitor::publish);
+    connect(&m_poller, &WorldPoller::looked, this, &CastleMonitor::followLook);
+    connect(&run->access(), &SiteAccess::castleChanged, this, &CastleMonitor::forget);
+    connect(run, &RunController::runStarted, this, [this] {
+        m_isInRun = true;
+        Q_EMIT changed();
+        m_run->engine().post([pace = m_shared->pace] { pace->keepsUp = false; });
+    });
     connect(run, &RunController::runEnded, this, [this] {
-        if (m_phase == Phase::Paused) {
-            m_phase = Phase::NotDeployed;
+        if (std::exchange(m_isInRun, false)) { // the watch knows the castle as it was before
+            m_watch.abandon();
             m_begunAt.reset();
             followWorld();
         }
@@ -115,12 +100,10 @@ QString CastleMonitor::summary() const
 {
     switch (m_phase) {
     case Phase::NotDeployed:
-        return m_run->waitsForValidCastle() ? tr("Not monitored while the castle has errors.")
-                                            : HealthReport().summary();
+        return m_poller.waitsForValidCastle() ? tr("Not monitored while the castle has errors.")
+                                              : HealthReport().summary();
     case Phase::Looking:
         return tr("Checking the castle…");
-    case Phase::Paused:
-        return tr("Not monitored during a run.");
     case Phase::Watching:
     case Phase::Failed:
         break;
@@ -131,7 +114,7 @@ QString CastleMonitor::summary() const
 QString CastleMonitor::timeText(const QDateTime &time) const
 {
     const QString text = QLocale().toString(time.toLocalTime(), QLocale::ShortFormat);
-    return m_run->clockFactor() > 1 ? tr("%1 (lab time)").arg(text) : text;
+    return m_run->access().clockFactor() > 1 ? tr("%1 (lab time)").arg(text) : text;
 }
 
 std::optional<HealthItem> CastleMonitor::subject() const
@@ -159,6 +142,7 @@ std::optional<HealthItem> CastleMonitor::troubleOf(const QString &path) const
 void CastleMonitor::setActive(bool isActive)
 {
     m_isActive = isActive;
+    m_poller.setActive(isActive);
     m_run->engine().post([pace = m_shared->pace, isActive] {
         pace->pulse = isActive ? WatchPace::kInFront : WatchPace::kBehind;
         if (isActive) {
@@ -181,7 +165,7 @@ void CastleMonitor::startLog(SideJob &job,
     const LogListener &listener,
     const std::function<void(Result<void>)> &then)
 {
-    const auto site = m_run->livingSite();
+    const auto site = m_run->access().livingSite();
     if (!site) {
         then(std::unexpected(site.error()));
         return;
@@ -189,8 +173,7 @@ void CastleMonitor::startLog(SideJob &job,
     const LogListener relayed {job.relay(listener.onLines), job.relay(listener.onBreak)};
     job.start<void>(
         [=, shared = m_shared](const std::stop_token &stop) {
-            return withErrorsAt(site->providerArgument(),
-                readCastleLog(*site, shared->lookout.lock(), order, relayed, stop));
+            return readCastleLog(*site, shared->lookout.lock(), order, relayed, stop);
         },
         then);
 }
@@ -201,7 +184,7 @@ void CastleMonitor::take(const HealthNews &news)
     const bool isFirst = m_phase != Phase::Watching;
     if (isFirst) {
         m_health.reset(news.changes.changed, news.report.time);
-        m_events.setLabTime(m_run->clockFactor() > 1);
+        m_events.setLabTime(m_run->access().clockFactor() > 1);
         m_events.reset(news.events);
     } else {
         const bool isNewsToDraw
@@ -212,7 +195,7 @@ void CastleMonitor::take(const HealthNews &news)
         m_health.apply(news.changes, news.report.time);
         m_events.add(news.events);
         if ((isNewsToDraw || news.haveVmsChanged || isWorldBehind()) && !news.isRefused) {
-            m_run->refresh();
+            m_poller.refresh();
         }
     }
     m_isRefused = news.isRefused;
@@ -228,10 +211,10 @@ void CastleMonitor::take(const HealthNews &news)
     if (isFirst && !subject()) {
         followSelection();
     }
-    if (m_health.attentionCount() != attention) {
+    if (m_health.attentionCount() != attention && !m_isInRun) { // a run stops things on purpose
         Q_EMIT attentionChanged(attention);
     }
-    if (const auto site = m_run->livingSite(); m_watch.isOn() && site
+    if (const auto site = m_run->access().livingSite(); m_watch.isOn() && site && !m_isInRun
         && site->castle.cluster.etcdSnapshotInterval != m_castle.cluster.etcdSnapshotInterval) {
         m_watch.abandon(); // a schedule holds without a deploy
         begin();
@@ -254,7 +237,7 @@ bool CastleMonitor::isWorldBehind() const
 void CastleMonitor::followWorld()
 {
     const std::optional<WorldView> &world = m_live->world();
-    if (m_phase == Phase::Paused) {
+    if (m_isInRun) {
         return;
     }
     if (!world || !mayLive(*world)) {
@@ -267,7 +250,10 @@ void CastleMonitor::followWorld()
 void CastleMonitor::followLook(const std::optional<Error> &trouble)
 {
     if (!trouble) {
-        const auto site = m_watch.isOn() ? m_run->livingSite() : JobSite();
+        if (!m_live->deployed()) {
+            m_live->setDeployed(m_run->access().castle());
+        }
+        const auto site = m_watch.isOn() ? m_run->access().livingSite() : SiteRequest();
         if (m_watch.isOn() && site
             && (m_isRefused || site->castle.providers != m_castle.providers)) {
             m_watch.abandon(); // it has credentials or an address that were corrected since
@@ -305,7 +291,7 @@ void CastleMonitor::followSelection()
 void CastleMonitor::begin()
 {
     m_begunAt = m_live->world();
-    const auto site = m_run->livingSite();
+    const auto site = m_run->access().livingSite();
     if (!site) {
         ended(std::unexpected(site.error()));
         return;
@@ -314,13 +300,12 @@ void CastleMonitor::begin()
     m_isRefused = false;
     m_shared = std::make_shared<WatchShare>(); // the watch before may still be ending
     m_shared->pace->pulse = m_isActive ? WatchPace::kInFront : WatchPace::kBehind;
-    m_shared->pace->keepsUp = true;
+    m_shared->pace->keepsUp = !m_isInRun;
     const TellNews relay
         = m_watch.relay<HealthNews>([this](const HealthNews &news) { take(news); });
     m_watch.start<void>(
-        [site, shared = m_shared, relay](const std::stop_token &stop) {
-            return withErrorsAt(site->providerArgument(), watchCastle(*site, shared, relay, stop));
-        },
+        [site, shared = m_shared, relay](
+            const std::stop_token &stop) { return watchCastle(*site, shared, relay, stop); },
         [this](const Result<void> &outcome) { ended(outcome); });
     setPhase(Phase::Looking);
 }
@@ -336,46 +321,30 @@ void CastleMonitor::ended(const Result<void> &outcome)
     }
 }
 
-void CastleMonitor::halt(Phase phase)
-{
-    m_watch.abandon();
-    setPhase(phase);
-}
-
 void CastleMonitor::forget()
 {
     m_begunAt.reset();
     m_health.reset({}, {});
     m_events.reset({});
     m_usage.clear();
-    halt(m_phase == Phase::Paused ? Phase::Paused : Phase::NotDeployed);
+    m_watch.abandon();
+    setPhase(Phase::NotDeployed);
     followSelection();
     Q_EMIT usageChanged();
 }
 
-void CastleMonitor::drawTroubles()
+void CastleMonitor::publish(const std::optional<WorldView> &world)
 {
     const QList<HealthItem> troubles
         = m_phase == Phase::Watching ? m_health.troubles() : QList<HealthItem>();
-    QHash<QString, ItemState> states;
-    for (const HealthItem &item : troubles) {
-        for (const QString &path : pathsShowing(item)) {
-            states.insert(path, states.value(path, drawnAs(item.state)));
-        }
-    }
-    for (const Machine &machine : states.isEmpty() ? QList<Machine>() : storageMachines(m_castle)) {
-        if (states.value(machinePath(machine)) == ItemState::Failed) { // and with it its replicas
-            states.insert(kLonghornItem, states.value(kLonghornItem, ItemState::Degraded));
-        }
-    }
-    m_live->setTroubles(states, int(troubles.size()), m_castle);
+    m_live->publish({world, troubleStates(troubles, m_castle), int(troubles.size())});
 }
 
 void CastleMonitor::setPhase(Phase phase)
 {
     m_phase = phase;
-    m_run->setWatched(phase == Phase::Watching && !m_isRefused);
-    drawTroubles();
+    m_poller.setWatched(phase == Phase::Watching && !m_isRefused);
+    publish(m_live->world());
     Q_EMIT changed();
 }
 

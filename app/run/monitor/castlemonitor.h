@@ -4,7 +4,7 @@
 
 #include "app/run/monitor/eventsmodel.h"
 #include "app/run/monitor/healthmodel.h"
-#include "app/run/sidejob.h"
+#include "app/run/monitor/worldpoller.h"
 #include "backends/engine/health/logreader.h"
 
 namespace castello {
@@ -12,7 +12,8 @@ namespace castello {
 class Selection;
 struct WatchShare;
 
-/// Watches the open castle while it lives and no run is on, and holds what it sees for the panels.
+/// Watches the open cluster, also during a run. It is the only publisher of LiveState's snapshot,
+/// and holds health, events and usage for the panels.
 class CastleMonitor : public QObject
 {
     Q_OBJECT
@@ -21,7 +22,6 @@ public:
         NotDeployed,
         Looking, ///< for the first time, or again after a run
         Watching,
-        Paused, ///< by a run, which changes things on purpose
         Failed, ///< it cannot look: see summary()
     };
     Q_ENUM(Phase)
@@ -34,6 +34,7 @@ public:
     [[nodiscard]] QString summary() const;
     /// Translated; says so where the clock is the lab's, which runs ahead.
     [[nodiscard]] QString timeText(const QDateTime &time) const;
+    [[nodiscard]] WorldPoller &poller() { return m_poller; }
     [[nodiscard]] HealthModel *health() { return &m_health; }
     [[nodiscard]] EventsModel *events() { return &m_events; }
     [[nodiscard]] const UsageHistory &usage() const { return m_usage; }
@@ -72,9 +73,8 @@ private:
     void followSelection();
     void begin();
     void ended(const Result<void> &outcome);
-    void halt(Phase phase);
     void forget();
-    void drawTroubles();
+    void publish(const std::optional<WorldView> &world);
     void setPhase(Phase phase);
 
     RunController *m_run;
@@ -87,12 +87,14 @@ private:
     QString m_summary;
     QString m_subject;
     bool m_isActive = false;
+    bool m_isInRun = false; ///< until its result is shown
     bool m_isRefused = false;
     bool m_isSubjectSelected = true;
     Castle m_castle; ///< as it was when the watch began
     std::optional<WorldView> m_begunAt; ///< for the same world it does not begin twice by itself
     std::shared_ptr<WatchShare> m_shared;
     SideJob m_watch;
+    WorldPoller m_poller;
 };
 
 } // namespace castello

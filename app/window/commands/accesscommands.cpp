@@ -83,7 +83,7 @@ AccessCommands::AccessCommands(
             stopForwarding();
         }
     });
-    connect(&workspace->run, &RunController::castleChanged, this, &AccessCommands::stopForwarding);
+    connect(&workspace->access, &SiteAccess::castleChanged, this, &AccessCommands::stopForwarding);
     followSubject();
 }
 
@@ -121,8 +121,9 @@ void AccessCommands::followSubject()
 QString AccessCommands::obstacleTo(const InnerPage &page) const
 {
     return m_workspace->monitor.health()->rowOf(page.workload) >= 0 ? QString()
-        : m_workspace->run.place() == Place::Lab ? tr("The lab runs no pods of Helm charts")
-                                                 : tr("The cluster has no %1").arg(page.workload);
+        : m_workspace->access.place() == Place::Lab
+        ? tr("The lab runs no pods of Helm charts")
+        : tr("The cluster has no %1").arg(page.workload);
 }
 
 Result<QUrl> AccessCommands::console() const
@@ -138,16 +139,18 @@ Result<QUrl> AccessCommands::console() const
 
 void AccessCommands::openShell()
 {
-    const RunController &run = m_workspace->run;
+    const CommandScope scope = m_workspace->access.livingSite()
+                                   .value_or(SiteRequest {.target = m_workspace->access.target()})
+                                   .scope();
     QStringList command {QCoreApplication::applicationDirPath() + u"/castello"_s,
         u"shell"_s,
         QFileInfo(m_workspace->session.path()).absoluteFilePath(),
         m_workspace->monitor.subject().value_or(HealthItem()).id()};
-    if (const QString provider = run.providerArgument(); !provider.isEmpty()) {
-        command << u"--provider"_s << provider;
+    if (!scope.provider.isEmpty()) {
+        command << u"--provider"_s << scope.provider;
     }
-    if (run.place() != Place::Lab && !run.keyStoreName().isEmpty()) {
-        command << u"--keys"_s << run.keyStoreName();
+    if (!scope.keys.isEmpty()) {
+        command << u"--keys"_s << scope.keys;
     }
     if (!runInOwnTerminal(command)) {
         showToCopy(tr("Shell in a pod"),
@@ -165,7 +168,7 @@ void AccessCommands::openWorkload()
     const QString path = subject.items.value(0);
     const QString host
         = itemKindAt(path) == ItemKind::App ? castle.apps.value(keyOf(path)).host : QString();
-    if (host.isEmpty() || m_workspace->run.place() == Place::Lab) { // whose names lead nowhere
+    if (host.isEmpty() || m_workspace->access.place() == Place::Lab) { // whose names lead nowhere
         openPage(subject.id() == kTraefik.workload ? kTraefik : InnerPage {subject.id()});
         return;
     }
@@ -194,7 +197,7 @@ void AccessCommands::openPage(const InnerPage &page)
 
 void AccessCommands::forward(const InnerPage &page)
 {
-    const auto site = m_workspace->run.livingSite();
+    const auto site = m_workspace->access.livingSite();
     if (!site) {
         fail(site.error());
         return;

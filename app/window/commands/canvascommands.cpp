@@ -25,7 +25,7 @@ CanvasCommands::CanvasCommands(Workspace *workspace, CanvasView *canvas, ActionR
     connect(&workspace->selection, &Selection::changed, this, follow);
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);
     connect(&workspace->live, &LiveState::worldChanged, this, follow);
-    connect(&workspace->run, &RunController::placeChanged, this, follow);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, follow);
     followSelection();
 }
 

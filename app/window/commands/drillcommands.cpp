@@ -27,7 +27,8 @@ void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *
             setObstacle(action,
                 !obstacle.isEmpty()                                     ? obstacle
                     : monitor.phase() != CastleMonitor::Phase::Watching ? monitor.summary()
-                                                                        : QString());
+                    : workspace->live.isRunning() ? DrillPanel::tr("Wait for the run to end")
+                                                  : QString());
         };
         QObject::connect(&workspace->monitor, &CastleMonitor::changed, workbench, follow);
         follow();

@@ -52,7 +52,7 @@ FluxCommands::FluxCommands(
     const auto follow = [this] { followState(); };
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);
     connect(&workspace->live, &LiveState::worldChanged, this, follow);
-    connect(&workspace->run, &RunController::castleChanged, this, [this] {
+    connect(&workspace->access, &SiteAccess::castleChanged, this, [this] {
         m_messages->dismiss(kFluxMessage);
     });
     connect(&workspace->run, &RunController::activityChanged, this, follow);
@@ -119,7 +119,7 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
         : wanted == FluxOrder::Suspend                ? tr("Suspended: %1").arg(all)
                                                       : tr("Resumed: %1").arg(all);
     m_messages->post({kFluxMessage, Message::Kind::Success, text, {}, true});
-    m_workspace->run.refresh();
+    m_workspace->monitor.poller().refresh();
 }
 
 } // namespace castello

@@ -38,7 +38,7 @@ void IdentityCommands::askToKeepACopy()
 
 void IdentityCommands::copy()
 {
-    const auto keys = m_run->keyStore();
+    const auto keys = m_run->access().keyStore();
     if (!keys) {
         give(std::unexpected(keys.error()));
         return;
@@ -81,7 +81,7 @@ void IdentityCommands::tell(
 
 QString IdentityCommands::keyStoreName() const
 {
-    const auto keys = m_run->keyStore();
+    const auto keys = m_run->access().keyStore();
     return keys ? (*keys)->description() : QString();
 }
 

@@ -135,7 +135,7 @@ void ImportCommand::begin(const QStringList &paths, const QString &talosconfig)
               ++m_latest;
               requestStop();
           }}}});
-    const ImportAccess access {m_run->keyStore()};
+    const ImportAccess access {m_run->access().keyStore()};
     m_run->engine().start<ImportedCastle>(
         [paths, talosconfig, access, stop = m_stop.get_token()] {
             return runImport(paths, talosconfig, access, stop);

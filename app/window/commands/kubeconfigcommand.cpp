@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/kubeconfigcommand.h"
 
-#include "backends/engine/upkeep/exports.h"
+#include "backends/engine/secrets/exports.h"
 #include "model/base/shellword.h"
 
 #include <QDir>
@@ -45,7 +45,7 @@ void KubeconfigCommand::askWhere(const QByteArray &kubeconfig)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDirectory(QDir::home()); // not beside the castle, which lies in Git
-    dialog->selectFile(m_workspace->run.castle().name + u".kubeconfig"_s);
+    dialog->selectFile(m_workspace->access.castle().name + u".kubeconfig"_s);
     connect(dialog, &QFileDialog::fileSelected, this, [this, kubeconfig](const QString &path) {
         save(kubeconfig, path);
     });
@@ -54,7 +54,8 @@ void KubeconfigCommand::askWhere(const QByteArray &kubeconfig)
 
 void KubeconfigCommand::save(const QByteArray &kubeconfig, const QString &path)
 {
-    if (const auto saved = saveExport(m_workspace->run.journalFolder(), path, kubeconfig); !saved) {
+    if (const auto saved = saveExport(m_workspace->access.journalFolder(), path, kubeconfig);
+        !saved) {
         tell(Message::Kind::Error, saved.error().toString());
         return;
     }

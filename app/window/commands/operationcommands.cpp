@@ -6,7 +6,7 @@
 #include "app/widgets/messagearea.h"
 #include "app/window/actionregistry.h"
 #include "app/workspace.h"
-#include "backends/engine/volumes/takeback.h"
+#include "backends/engine/operations/takeback.h"
 
 #include <QInputDialog>
 
@@ -65,7 +65,7 @@ OperationCommands::OperationCommands(
         &CastleMonitor::subjectChanged,
         this,
         &OperationCommands::followSubject);
-    connect(&workspace->run, &RunController::castleChanged, this, [this] {
+    connect(&workspace->access, &SiteAccess::castleChanged, this, [this] {
         if (m_performed.isEmpty()) { // what was agreed to goes on, and says whose it is
             m_job.abandon();
             end({});
@@ -98,8 +98,9 @@ void OperationCommands::followSubject()
     const bool hasReplicas = type == u"Deployment" || type == u"StatefulSet";
     const QString common = m_workspace->monitor.phase() != CastleMonitor::Phase::Watching
         ? m_workspace->monitor.summary()
-        : m_job.isOn() ? tr("Wait for the current operation, or stop it")
-                       : QString();
+        : m_job.isOn() || m_workspace->live.isRunning()
+        ? tr("Wait for the current operation, or stop it")
+        : QString();
     const auto need = [&](Kind kind, bool isThere, const QString &what) {
         setObstacle(m_commands[kind], common.isEmpty() && !isThere ? what : common);
     };
@@ -120,8 +121,8 @@ void OperationCommands::followSubject()
 void OperationCommands::begin(Operation::Kind kind)
 {
     const auto subject = m_workspace->monitor.subject();
-    const auto site = m_workspace->run.livingSite();
-    if (!subject || !end(site.transform([](const JobSite &) { }))) {
+    const auto site = m_workspace->access.livingSite();
+    if (!subject || !end(site.transform([](const SiteRequest &) { }))) {
         return;
     }
     if (kind == Operation::Kind::Restore) {
@@ -147,7 +148,7 @@ void OperationCommands::begin(Operation::Kind kind)
     dialog->open();
 }
 
-void OperationCommands::askForBackup(const JobSite &site, const QString &claim)
+void OperationCommands::askForBackup(const SiteRequest &site, const QString &claim)
 {
     m_job.abandon();
     m_job.startAt<QList<ClaimBackups>>(
@@ -185,7 +186,7 @@ void OperationCommands::askForBackup(const JobSite &site, const QString &claim)
     showProgress(tr("Looking for backups…"));
 }
 
-void OperationCommands::plan(const JobSite &site, const Operation &operation)
+void OperationCommands::plan(const SiteRequest &site, const Operation &operation)
 {
     m_job.abandon();
     m_job.startAt<OperationPlan>(
@@ -197,7 +198,7 @@ void OperationCommands::plan(const JobSite &site, const Operation &operation)
             if (!end(told.transform([](const OperationPlan &) { }))) {
                 return;
             }
-            const QString place = site.place == Place::Lab
+            const QString place = site.target.place == Place::Lab
                 ? tr("%1, in the lab?").arg(told->title)
                 : tr("%1, in %2?", "operation, castle").arg(told->title, site.castle.name);
             Operation agreed = operation;
@@ -216,7 +217,7 @@ void OperationCommands::plan(const JobSite &site, const Operation &operation)
 }
 
 void OperationCommands::perform(
-    const JobSite &site, const Operation &operation, const OperationPlan &agreed)
+    const SiteRequest &site, const Operation &operation, const OperationPlan &agreed)
 {
     m_job.abandon();
     m_performed = agreed.title;

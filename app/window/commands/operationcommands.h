@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/run/sidejob.h"
-#include "backends/engine/health/operations.h"
+#include "backends/engine/operations/operations.h"
 
 class QAction;
 
@@ -29,9 +29,9 @@ public:
 private:
     void followSubject();
     void begin(Operation::Kind kind);
-    void askForBackup(const JobSite &site, const QString &claim);
-    void plan(const JobSite &site, const Operation &operation);
-    void perform(const JobSite &site, const Operation &operation, const OperationPlan &agreed);
+    void askForBackup(const SiteRequest &site, const QString &claim);
+    void plan(const SiteRequest &site, const Operation &operation);
+    void perform(const SiteRequest &site, const Operation &operation, const OperationPlan &agreed);
     void showProgress(const QString &text);
     /// False when it has failed, which is then said.
     bool end(const Result<void> &outcome);

@@ -25,13 +25,15 @@ RunCommands::RunCommands(Workspace *workspace, ActionRegistry *actions, QWidget 
     const auto follow = [this] { followState(); };
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);
     connect(&workspace->run, &RunController::activityChanged, this, follow);
-    connect(&workspace->run, &RunController::placeChanged, this, follow);
+    connect(&workspace->access, &SiteAccess::placeChanged, this, follow);
     connect(&workspace->live, &LiveState::planChanged, this, follow);
     connect(&workspace->run, &RunController::unfinishedRunChanged, this, follow);
     connect(&workspace->run, &RunController::consentWanted, this, &RunCommands::introduce);
-    connect(
-        &workspace->run, &RunController::passphraseWanted, this, &RunCommands::askForPassphrase);
-    connect(&workspace->run, &RunController::codeWanted, this, &RunCommands::askForCode);
+    connect(&workspace->access.passphrase,
+        &PassphrasePrompt::asked,
+        this,
+        &RunCommands::askForPassphrase);
+    connect(&workspace->access.codes, &CodePrompt::asked, this, &RunCommands::askForCode);
     connect(
         &workspace->run, &RunController::labOccupied, this, &RunCommands::askToReplaceRehearsal);
     connect(&workspace->run, &RunController::runStarted, this, [this] {
@@ -105,7 +107,7 @@ void RunCommands::addCommands()
         tr("Refres&h"),
         tr("Asks the provider for the machines' state"),
         Qt::Key_F5,
-        [run] { run->refresh(); });
+        [this] { m_workspace->monitor.poller().refresh(); });
     add(u"run.resetLab"_s,
         tr("Reset the la&b…"),
         tr("Takes all that was rehearsed out of the lab, so that its addresses are free again"),
@@ -144,10 +146,10 @@ void RunCommands::followState()
             : !run.isBusy()                    ? tr("Nothing is running")
                                                : QString());
     setObstacle(m_actions->action(u"run.resetLab"_s),
-        run.isBusy()                    ? tr("Wait for the current run to end, or stop it")
-            : run.place() != Place::Lab ? tr("Choose the lab as provider first")
-            : !run.isLabThere()         ? tr("No lab runs; a rehearsal starts it")
-                                        : QString());
+        run.isBusy()                             ? tr("Wait for the current run to end, or stop it")
+            : run.access().place() != Place::Lab ? tr("Choose the lab as provider first")
+            : !run.isLabThere()                  ? tr("No lab runs; a rehearsal starts it")
+                                                 : QString());
     setObstacle(m_actions->action(u"castle.port"_s),
         cloudsOf(m_workspace->session.castle()).isEmpty()
             ? tr("The castle has no cloud: add one from the palette")
@@ -159,7 +161,7 @@ void RunCommands::followState()
 void RunCommands::showPortReport()
 {
     const Castle &castle = m_workspace->session.castle();
-    const QString chosen = m_workspace->run.cloud();
+    const QString chosen = m_workspace->access.cloud();
     (new PortDialog(castle, chosen.isEmpty() ? cloudsOf(castle).first() : chosen, m_window))
         ->open();
 }
@@ -167,7 +169,7 @@ void RunCommands::showPortReport()
 void RunCommands::introduce(const Plan &plan)
 {
     const std::optional<WorldView> &world = m_workspace->live.world();
-    const QString cloud = m_workspace->run.cloud();
+    const QString cloud = m_workspace->access.cloud();
     if (cloud.isEmpty() || plan.purpose != Plan::Purpose::Deploy
         || (world && !world->ownership.ours.isEmpty())) {
         askForConsent(plan);
@@ -183,13 +185,16 @@ void RunCommands::askForConsent(const Plan &plan)
 {
     Q_EMIT panelWanted(u"plan"_s);
     const RunController &run = m_workspace->run;
-    auto *dialog = new ConsentDialog(
-        plan, m_workspace->run.castle(), run.place(), run.clockFactor(), m_window);
+    auto *dialog = new ConsentDialog(plan,
+        m_workspace->access.castle(),
+        run.access().place(),
+        run.access().clockFactor(),
+        m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog, plan] {
         LiveState &live = m_workspace->live;
         if (dialog->plan() != plan && live.isPlanCurrent() && live.plan() == plan) {
-            live.setPlan(dialog->plan(), m_workspace->run.castle());
+            live.setPlan(dialog->plan(), m_workspace->access.castle());
         }
         m_workspace->run.carryOut();
     });
@@ -230,9 +235,10 @@ void RunCommands::askForPassphrase()
     dialog->setLabelText(tr("The credentials are in an encrypted file. Its passphrase:"));
     dialog->setTextEchoMode(QLineEdit::Password);
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &text) {
-        m_workspace->run.answerPassphrase(Secret(text.toUtf8()));
+        m_workspace->access.passphrase.answer(Secret(text.toUtf8()));
     });
-    connect(dialog, &QDialog::rejected, this, [this] { m_workspace->run.answerPassphrase({}); });
+    connect(
+        dialog, &QDialog::rejected, this, [this] { m_workspace->access.passphrase.answer({}); });
     dialog->open();
 }
 
@@ -246,10 +252,10 @@ void RunCommands::askForCode(const QString &user, const QString &server)
                             "a recovery key. It is not kept.")
             .arg(server, user));
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &text) {
-        m_workspace->run.answerCode(Secret(text.toUtf8()));
+        m_workspace->access.codes.answer(Secret(text.toUtf8()));
     });
-    connect(dialog, &QDialog::rejected, this, [this] { m_workspace->run.answerCode({}); });
-    connect(&m_workspace->run, &RunController::codeNotWanted, dialog, [dialog] {
+    connect(dialog, &QDialog::rejected, this, [this] { m_workspace->access.codes.answer({}); });
+    connect(&m_workspace->access.codes, &CodePrompt::withdrawn, dialog, [dialog] {
         dialog->disconnect(); // else its end would be the answer to the next question
         dialog->close();
     });

@@ -3,13 +3,7 @@
 #include "app/window/commands/snapshotcommand.h"
 
 #include "app/run/enginethread.h"
-#include "backends/engine/errorsat.h"
-#include "backends/engine/folders.h"
-#include "backends/engine/observer.h"
-#include "backends/engine/site.h"
-#include "backends/lab/client/labprocess.h"
-#include "backends/opening/lab/rehearsal.h"
-#include "backends/opening/opensite.h"
+#include "backends/engine/observation/observer.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -24,34 +18,11 @@ namespace {
 
 const QString kSnapshotMessage = u"snapshotMessage"_s;
 
-/// What the engine's thread is given.
-struct Order
+Async<KeptEtcd> takeSnapshot(SiteRequest request, EtcdProgress progress, std::stop_token stop)
 {
-    Castle castle;
-    QString file;
-    Place place = Place::Lab;
-    std::shared_ptr<KeyStore> keys;
-};
-
-Async<SitePointer> openPlace(Order order, std::stop_token stop)
-{
-    if (order.place == Place::Providers && hasAssignedAddresses(order.castle)) {
-        co_return co_await openRealSite(order.castle, order.file, order.keys, {}, stop);
-    }
-    if (order.place == Place::Providers) { // they need not answer for it
-        co_return openWithoutProviders(order.castle, order.file, order.keys);
-    }
-    CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop)); // a new one would know nothing
-    co_return co_await openRehearsal(order.castle, {}, stop);
-}
-
-Async<KeptEtcd> carryOut(Order order, EtcdProgress progress, std::stop_token stop)
-{
-    CASTELLO_CO_TRY(site, openPlace(order, stop));
+    CASTELLO_CO_TRY(site, openLivingSite(request, stop, Reach::Files)); // no provider need answer
     CASTELLO_CO_TRY(cluster, locate(site, stop));
-    CASTELLO_CO_TRY(
-        kept, withErrorsAt(site->providerArgument(), backUpEtcd(cluster, {}, progress, stop)));
-    co_return kept;
+    co_return co_await backUpEtcd(cluster, {}, progress, stop);
 }
 
 } // namespace
@@ -66,7 +37,7 @@ SnapshotCommand::SnapshotCommand(
 {
     describe(m_action,
         tr("Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, "
-           "restore it with “castello recover” on the command line"));
+           "restore it with the recover command"));
     connect(m_action, &QAction::triggered, this, &SnapshotCommand::begin);
     // The engine's thread ends when its jobs have, before this object does.
     connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { requestStop(); });
@@ -93,17 +64,11 @@ void SnapshotCommand::followState()
 void SnapshotCommand::begin()
 {
     RunController &run = m_workspace->run;
-    const auto keys = run.keyStore();
-    const QString obstacle = run.obstacleAt(run.place());
-    if (!keys || !obstacle.isEmpty()) {
-        m_messages->post({kSnapshotMessage,
-            Message::Kind::Error,
-            keys ? obstacle : keys.error().toString(),
-            {}});
+    const auto site = m_workspace->access.livingSite();
+    if (!site) {
+        m_messages->post({kSnapshotMessage, Message::Kind::Error, site.error().toString(), {}});
         return;
     }
-    const DocumentSession &session = m_workspace->session;
-    const Order order {run.castle(), session.path(), run.place(), *keys};
     m_stop = std::stop_source();
     m_isOn = true;
     followState();
@@ -117,7 +82,7 @@ void SnapshotCommand::begin()
         });
     };
     run.engine().start<KeptEtcd>(
-        [order, progress, stop = m_stop.get_token()] { return carryOut(order, progress, stop); },
+        [site, progress, stop = m_stop.get_token()] { return takeSnapshot(*site, progress, stop); },
         &run,
         [self](const Result<KeptEtcd> &kept) {
             if (self) {

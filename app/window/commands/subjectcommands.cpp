@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 QStringList subjectCommandIds(const Workspace &workspace)
 {
     const CastleMonitor &monitor = workspace.monitor;
-    const bool isLab = workspace.run.place() == Place::Lab;
+    const bool isLab = workspace.access.place() == Place::Lab;
     const auto subject = monitor.subject();
     const auto selected
         = monitor.isSubjectSelected() && monitor.phase() == CastleMonitor::Phase::Watching && !isLab

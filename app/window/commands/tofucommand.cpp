@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/tofucommand.h"
 
-#include "backends/engine/files/tofu.h"
+#include "backends/engine/export/tofu.h"
 #include "model/generate/tofu/tofuproject.h"
 
 #include <QDir>
@@ -29,7 +29,7 @@ TofuCommand::TofuCommand(
 
 void TofuCommand::askWhere()
 {
-    const auto site = m_workspace->run.livingSite();
+    const auto site = m_workspace->access.livingSite();
     const QString obstacle = site ? obstacleToTofu(site->castle) : site.error().toString();
     if (!obstacle.isEmpty()) {
         tell(Message::Kind::Error, obstacle);
@@ -42,14 +42,14 @@ void TofuCommand::askWhere()
     dialog->setFileMode(QFileDialog::AnyFile);
     dialog->setOptions(QFileDialog::ShowDirsOnly | QFileDialog::DontConfirmOverwrite);
     dialog->setDirectory(site->file.isEmpty() ? QDir::home() : QFileInfo(site->file).dir());
-    dialog->selectFile(site->place == Place::Lab ? u"tofu-lab"_s : u"tofu"_s);
+    dialog->selectFile(site->target.place == Place::Lab ? u"tofu-lab"_s : u"tofu"_s);
     connect(dialog, &QFileDialog::fileSelected, this, [this, site = *site](const QString &folder) {
         write(site, folder);
     });
     dialog->open();
 }
 
-void TofuCommand::write(const JobSite &site, const QString &folder)
+void TofuCommand::write(const SiteRequest &site, const QString &folder)
 {
     m_job.abandon();
     tell(Message::Kind::Information, tr("Looking at what lives, for the OpenTofu project…"));
@@ -58,7 +58,7 @@ void TofuCommand::write(const JobSite &site, const QString &folder)
         [folder](const SitePointer &opened, const std::stop_token &stop) {
             return exportTofu(opened, folder, stop);
         },
-        [this, isLab = site.place == Place::Lab](const Result<TofuExport> &written) {
+        [this, isLab = site.target.place == Place::Lab](const Result<TofuExport> &written) {
             if (!written) {
                 tell(Message::Kind::Error, written.error().toString());
                 return;

@@ -20,7 +20,7 @@ public:
 
 private:
     void askWhere();
-    void write(const JobSite &site, const QString &folder);
+    void write(const SiteRequest &site, const QString &folder);
     void tell(Message::Kind kind, const QString &text);
 
     Workspace *m_workspace;

@@ -6,6 +6,7 @@
 #include "app/window/actionregistry.h"
 #include "app/workspace.h"
 #include "backends/engine/upkeep/publishedversions.h"
+#include "model/base/text.h"
 
 #include <QAction>
 
@@ -37,7 +38,7 @@ VersionsCommand::VersionsCommand(
         tr("Asks the Image Factory for new releases of Talos, and tells what the castle can be "
            "upgraded to"));
     connect(action, &QAction::triggered, this, &VersionsCommand::begin);
-    connect(&workspace->run, &RunController::castleChanged, this, [this] {
+    connect(&workspace->access, &SiteAccess::castleChanged, this, [this] {
         m_job.abandon();
         m_messages->dismiss(kVersionsMessage);
     });
@@ -45,7 +46,7 @@ VersionsCommand::VersionsCommand(
 
 void VersionsCommand::begin()
 {
-    const auto site = m_workspace->run.livingSite();
+    const auto site = m_workspace->access.livingSite();
     if (!site) {
         end(std::unexpected(site.error()));
         return;
@@ -54,7 +55,12 @@ void VersionsCommand::begin()
     m_messages->post(
         {kVersionsMessage, Message::Kind::Information, tr("Asking the Image Factory…"), {}});
     m_job.startAt<QStringList>(
-        *site, askForOffers, [this](const Result<QStringList> &lines) { end(lines); });
+        *site, askForOffers, [this, isLab = site->target.isLab()](Result<QStringList> lines) {
+            if (lines && isLab) {
+                lines->append(Text::tr("The lab's Image Factory makes its versions up."));
+            }
+            end(lines);
+        });
 }
 
 void VersionsCommand::end(const Result<QStringList> &lines)

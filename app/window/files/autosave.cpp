@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/files/autosave.h"
 
-#include "backends/engine/folders.h"
+#include "backends/engine/core/folders.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/etcdbackups.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/document/realpath.h"
 #include "model/providers/porting.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/etcdfile.h"
 
-#include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/secrets/age/agelongfile.h"
 #include "backends/talos/etcdsnapshot.h"
 #include "model/base/text.h"

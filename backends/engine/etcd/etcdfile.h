@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/sitepointer.h"
+#include "backends/engine/core/sitepointer.h"
 #include "model/secrets/secret.h"
 
 #include <memory>

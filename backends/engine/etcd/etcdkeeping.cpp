@@ -3,7 +3,7 @@
 #include "backends/engine/etcd/etcdkeeping.h"
 
 #include "backends/engine/etcd/partfile.h"
-#include "backends/engine/files/sitesecrets.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/secrets/age/agelongfile.h"
 #include "model/base/text.h"
 
@@ -191,10 +191,10 @@ Async<KeptEtcd> backUpEtcd(ClusterPointer cluster,
         }
         reasons.append(member.name + u": "_s + backup.error().toString());
     }
-    co_return failure(ErrorCode::Unreachable,
-        Text::tr(
-            "no control plane could give a snapshot of etcd; “castello status” shows how they "
-            "are. If more than half of them are lost for good, “castello recover” is for that"),
+    co_return failureWithRemedy(ErrorCode::Unreachable,
+        Text::tr("no control plane could give a snapshot of etcd"),
+        {Text::tr("If more than half of them are lost for good, recover etcd"),
+            cluster->suggest(Suggestion::Recover)},
         reasons.join("; "_L1));
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/etcd/recoverystate.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/alerts.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/generate/flux/observability.h"
 #include "model/yaml/yamljson.h"
@@ -31,9 +31,6 @@ Async<std::optional<QJsonObject>> alertsSecret(ClusterPointer cluster, std::stop
     const SitePointer site = cluster->site;
     const KubernetesRef ref {u"v1"_s, u"Secret"_s, u"flux-system"_s, kAlertsSecret};
     CASTELLO_CO_TRY(kept, site->keys->read(alerts->credentials));
-    if (!kept && site->isLab) {
-        kept = Secret("https://rehearsal.invalid/alerts");
-    }
     if (!kept) {
         if (const auto kubernetes = cluster->kubernetes(); kubernetes && !cluster->vms.isEmpty()) {
             const auto planted = co_await kubernetes->objects().read(ref, stop);

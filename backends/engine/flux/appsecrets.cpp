@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/appsecrets.h"
 
-#include "backends/engine/files/sitesecrets.h"
-#include "backends/engine/flux/fluxkeys.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "model/base/text.h"
 #include "model/generate/flux/fluxapps.h"
 #include "model/generate/flux/fluxobjects.h"
@@ -18,15 +17,11 @@ namespace {
 Async<FileEncryption> encryptionForCluster(SitePointer site, std::stop_token stop)
 {
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
-    QString recipient = site->castle.secrets.cluster;
-    if (site->isLab) { // a rehearsal has an identity of its own
-        CASTELLO_CO_TRY(own, ensureClusterIdentity(site, stop));
-        recipient = own;
-    }
-    co_return AgeRecipient::parse(recipient).transform([&encryption](const AgeRecipient &cluster) {
-        encryption.recipients.append(cluster);
-        return encryption;
-    });
+    co_return AgeRecipient::parse(site->clusterRecipient)
+        .transform([&encryption](const AgeRecipient &cluster) {
+            encryption.recipients.append(cluster);
+            return encryption;
+        });
 }
 
 Async<QByteArray> encryptAppSecret(
@@ -39,14 +34,14 @@ Async<QByteArray> encryptAppSecret(
     for (auto it = entries.cbegin(); it != entries.cend(); ++it) {
         CASTELLO_CO_TRY(value, site->keys->read(it.value()));
         const YamlValue *inGit = before.find(u"data", it.key());
-        if (!value && inGit != nullptr && !site->isLab) {
+        if (!value && inGit != nullptr) {
             data.insert(it.key(), *inGit);
             notes->append(
                 Text::tr("%1 of %2 keeps its value in Git, because the key store has no “%3”")
                     .arg(it.key(), app, it.value()));
             continue;
         }
-        if (!value && !site->isLab) {
+        if (!value) {
             co_return failure(ErrorCode::NotFound,
                 Text::tr("the application %1 needs a secret, and %2 has no “%3”; %4")
                     .arg(app,
@@ -54,8 +49,7 @@ Async<QByteArray> encryptAppSecret(
                         it.value(),
                         site->keys->remedy(it.value())));
         }
-        const QString encoded = QString::fromLatin1(
-            QByteArrayView(value.value_or(Secret("rehearsal")).reveal()).toByteArray().toBase64());
+        const QString encoded = QString::fromLatin1(value->reveal().toByteArray().toBase64());
         data.insert(it.key(), encoded);
         if (inGit == nullptr || inGit->text() != encoded) {
             notes->append(Text::tr(

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/certificates.h"
 
-#include "backends/engine/files/sitesecrets.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
 #include "model/generate/flux/ingresscomponents.h"
@@ -203,11 +203,6 @@ Async<int> saveCertificates(ClusterPointer cluster, std::stop_token stop)
         co_return std::unexpected(written.error());
     }
     co_return int(std::ranges::count_if(kept, isCertificate));
-}
-
-std::optional<Error> dnsTrouble(const Site &site)
-{
-    return site.dnsTrouble;
 }
 
 Async<void> requireDnsToken(ClusterPointer cluster, std::stop_token stop)

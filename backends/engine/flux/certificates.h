@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/cluster.h"
-#include "backends/engine/steps/fluxrequests.h"
+#include "backends/engine/core/cluster.h"
+#include "backends/engine/flux/fluxrequests.h"
 
 /// Certificates of the web, as cert-manager gets them. Let's Encrypt gives the same names five a
 /// week and no more, so that they outlive the cluster: together with the accounts that they were
@@ -11,9 +11,6 @@
 /// Source: cert-manager's backup guide; its conditions and their reasons.
 
 namespace castello {
-
-/// In the castle's folder.
-inline constexpr QLatin1StringView kCertificatesFile {"bootstrap/certificates.sops.yaml"};
 
 /// Takes them out of the cluster. Those of the file that the cluster does not have stay there until
 /// they expire. Returns how many certificates the file has. Errors: those of KubernetesObjects, of
@@ -25,8 +22,6 @@ inline constexpr QLatin1StringView kCertificatesFile {"bootstrap/certificates.so
 [[nodiscard]] Async<int> plantCertificates(
     ClusterPointer cluster, KubernetesObjects objects, std::stop_token stop);
 
-/// Why there is no token for the castle's DNS; nothing = there is one, or none is needed.
-[[nodiscard]] std::optional<Error> dnsTrouble(const Site &site);
 /// Fails with Cluster::dnsTrouble, unless the cluster has the token for the castle's DNS already.
 [[nodiscard]] Async<void> requireDnsToken(ClusterPointer cluster, std::stop_token stop);
 

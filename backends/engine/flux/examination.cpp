@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/examination.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/generate/flux/changereasons.h"
 #include "model/generate/flux/fluxitems.h"
@@ -44,7 +44,7 @@ void examineUpdate(const Site &site,
             Text::tr("Flux deletes the claims of your own apps, with their data, when their lines "
                      "go from Git"),
             Text::tr(
-                "Give the Kustomization apps in %1 the patches that “castello generate” writes.")
+                "Give the Kustomization apps in %1 the patches that the generate command writes.")
                 .arg(file),
             {}});
     }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/fluxcomparison.h"
 
+#include "backends/engine/core/site.h"
 #include "backends/engine/flux/fluxstate.h"
-#include "backends/engine/site.h"
 #include "model/base/text.h"
 #include "model/generate/flux/fluxobjects.h"
 #include "model/generate/flux/manifestfolder.h"

@@ -3,9 +3,9 @@
 #include "backends/engine/flux/fluxcontrol.h"
 
 #include "backends/async/deadline.h"
-#include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/fluxcomparison.h"
 #include "backends/engine/flux/fluxstate.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "model/base/text.h"
 #include "model/generate/flux/fluxitems.h"
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/cluster.h"
-#include "backends/engine/steps/fluxrequests.h"
+#include "backends/engine/core/cluster.h"
+#include "backends/engine/flux/fluxrequests.h"
 
 namespace castello {
 

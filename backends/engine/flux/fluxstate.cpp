@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/fluxstate.h"
 
+#include "backends/engine/core/site.h"
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/examination.h"
 #include "backends/engine/flux/inventory.h"
-#include "backends/engine/flux/longhorn.h"
 #include "backends/engine/flux/plantedsecrets.h"
-#include "backends/engine/site.h"
+#include "backends/engine/volumes/longhorn.h"
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/yaml/yamljson.h"

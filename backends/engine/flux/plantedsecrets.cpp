@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/plantedsecrets.h"
 
+#include "backends/engine/core/site.h"
 #include "backends/engine/flux/alerts.h"
-#include "backends/engine/site.h"
-#include "backends/engine/volumes/backuptarget.h"
+#include "backends/engine/secrets/backupkeys.h"
+#include "backends/engine/volumes/volumeaccess.h"
 #include "model/base/text.h"
 #include "model/generate/flux/backupcomponents.h"
 #include "model/generate/flux/ingresscomponents.h"

@@ -3,8 +3,8 @@
 #include "backends/engine/flux/websites.h"
 
 #include "backends/async/lanes.h"
+#include "backends/engine/core/site.h"
 #include "backends/engine/flux/ingresshosts.h"
-#include "backends/engine/site.h"
 #include "model/base/text.h"
 #include "model/providers/porting.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/steps/fluxrequests.h"
+#include "backends/engine/flux/fluxrequests.h"
 
 namespace castello {
 

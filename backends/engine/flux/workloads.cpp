@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/flux/workloads.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/document/castledocument.h"
 #include "model/generate/flux/fluxmanifest.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "backends/engine/core/sitepointer.h"
 #include "backends/engine/flux/appsecrets.h"
-#include "backends/engine/sitepointer.h"
 #include "backends/git/gitupdate.h"
 #include "model/generate/flux/gitversions.h"
 

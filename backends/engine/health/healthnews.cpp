@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What lookout.h keeps over time: the providers' tasks, usage, and the news of each look.
 #include "backends/async/lanes.h"
+#include "backends/engine/core/site.h"
 #include "backends/engine/health/lookout.h"
-#include "backends/engine/site.h"
 #include "backends/kubernetes/kubernetesstreams.h"
 #include "model/edit/itempath.h"
 #include "model/health/assess.h"

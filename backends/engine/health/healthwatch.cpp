@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/health/healthwatch.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/engine/upkeep/upkeep.h"
 #include "backends/kubernetes/kubernetesstreams.h"
 #include "model/health/workloads.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/health/logreader.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/talos/containers.h"
 #include "model/base/text.h"
 #include "model/health/assess.h"

@@ -4,9 +4,9 @@
 
 #include "backends/async/deadline.h"
 #include "backends/async/lanes.h"
-#include "backends/engine/files/sitesecrets.h"
-#include "backends/engine/observer.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/engine/upkeep/upkeep.h"
 #include "backends/kubernetes/kubernetesstreams.h"
 #include "model/base/text.h"
@@ -267,6 +267,7 @@ Async<LookoutPointer> inspect(SitePointer site, std::stop_token stop)
 Async<QStringList> lookAtProviders(LookoutPointer lookout, std::stop_token stop)
 {
     ObservedCastle &seen = lookout->seen;
+    seen.scope = lookout->site->scope;
     const bool isFirst = seen.machines.isEmpty();
     CASTELLO_CO_TRY(troubles, askProviders(lookout, stop));
     lookout->cluster

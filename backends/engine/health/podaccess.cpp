@@ -3,7 +3,7 @@
 #include "backends/engine/health/podaccess.h"
 
 #include "backends/async/bell.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/health/workloads.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/cluster.h"
+#include "backends/engine/core/cluster.h"
 
 #include <stop_token>
 

@@ -3,6 +3,7 @@
 #include "backends/engine/machines/cutoffhosts.h"
 
 #include "backends/async/lanes.h"
+#include "backends/engine/etcd/feature.h"
 #include "backends/engine/machines/machineobserver.h"
 #include "model/base/text.h"
 
@@ -109,7 +110,7 @@ Async<void> observeCutOffHosts(ClusterPointer cluster, ObservedWorld *world, std
     if (vms.isEmpty()) {
         co_return {};
     }
-    CASTELLO_CO_TRY(members, etcdMemberNames(cluster, stop));
+    CASTELLO_CO_TRY(members, steps::etcdMemberNames(cluster, stop));
     CASTELLO_CO_TRY(
         asked, inLanes<CutOffVm, CutOffVm>(vms, kProbesAtOnce, [cluster, stop](const CutOffVm &vm) {
             return askMachine(cluster, vm, stop);

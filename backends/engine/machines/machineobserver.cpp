@@ -92,22 +92,6 @@ Async<void> observeMachines(ClusterPointer cluster, ObservedWorld *world, std::s
     co_return {};
 }
 
-Async<QStringList> etcdMemberNames(ClusterPointer cluster, std::stop_token stop)
-{
-    QStringList names;
-    for (const Machine &machine : cluster->controlPlanes()) {
-        const auto members = co_await cluster->runningTalos(machine)->etcdMembers(stop);
-        if (!members && members.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(members.error());
-        }
-        if (members && !members->isEmpty()) {
-            std::ranges::transform(*members, std::back_inserter(names), &EtcdMember::hostname);
-            break;
-        }
-    }
-    co_return names;
-}
-
 Async<void> observeKubernetes(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
     const auto kubernetes = cluster->kubernetes();

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/machines/machinereadiness.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/volumedocuments.h"

@@ -3,8 +3,8 @@
 #include "backends/engine/preflight/addresscheck.h"
 
 #include "backends/async/lanes.h"
-#include "backends/engine/observer.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/locate.h"
+#include "backends/engine/core/site.h"
 #include "backends/http/tcpprobe.h"
 #include "model/base/text.h"
 

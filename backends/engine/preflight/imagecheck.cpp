@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/preflight/imagecheck.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 
 #include <algorithm>
@@ -35,8 +35,10 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         findings.append(
             imageFinding(Text::tr("the Image Factory could not be asked for Talos %1: %2")
                              .arg(version, versions.error().message),
-                Text::tr("this computer must reach it; or name your own as sources.imageFactory, "
-                         "or bring the image as a file: “castello images add FILE”")));
+                Remedy(Text::tr("this computer must reach it; or name your own as "
+                                "sources.imageFactory, or upload the image from a file"),
+                    site->suggest(Suggestion::AddImage))
+                    .toString()));
     } else if (!versions->contains(version)) {
         const bool hasOthers = !versions->isEmpty();
         findings.append(

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/preflight/preflight.h"
 
+#include "backends/engine/core/site.h"
 #include "backends/engine/preflight/addresscheck.h"
 #include "backends/engine/preflight/imagecheck.h"
 #include "backends/engine/preflight/secretscheck.h"
-#include "backends/engine/site.h"
 
 namespace castello {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/preflight/secretscheck.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "model/base/text.h"
 #include "model/document/castledocument.h"
@@ -63,7 +63,7 @@ Async<QList<Diagnostic>> checkSecrets(ClusterPointer cluster, Plan plan, std::st
 {
     const SitePointer site = cluster->site;
     QList<Diagnostic> findings;
-    if (site->isLab || plan.isEmpty()) {
+    if (plan.isEmpty()) {
         co_return findings;
     }
     checkThatNobodySharesThem(*cluster, &findings);
@@ -77,7 +77,7 @@ Async<QList<Diagnostic>> checkSecrets(ClusterPointer cluster, Plan plan, std::st
                 .arg(kOperatorIdentityName)));
         co_return findings;
     }
-    const QStringList &operators = site->castle.secrets.operators;
+    const QStringList &operators = site->operators;
     const bool isOperator
         = std::ranges::any_of(identities, [&operators](const AgeIdentity &identity) {
               return std::ranges::any_of(operators, [&identity](const QString &text) {

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/report/bugreport.h"
 
-#include "backends/engine/engine.h"
-#include "backends/engine/folders.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/core/folders.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/observation/observer.h"
 #include "backends/engine/report/redaction.h"
-#include "backends/engine/site.h"
+#include "backends/engine/workflow/engine.h"
 #include "backends/log/logfile.h"
 #include "backends/providers/provider.h"
 #include "backends/run/journal.h"
@@ -116,7 +116,7 @@ Async<BugReport> collectBugReport(Castle castle, Result<SitePointer> site, std::
     report.insert("castle.yaml", redaction.castleFile());
     report.insert("castello.log", lastLogLines(castle, redaction));
     report.insert("journal.jsonl",
-        lastJournal(site ? (*site)->stateFolder : journalFolderOf(castle, false), redaction));
+        lastJournal(site ? (*site)->stateFolder : journalFolderOf(castle), redaction));
     QJsonObject releases;
     if (site) {
         const auto words = co_await lastWords(*site, stop);

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/upkeep/publishedversions.h"
 
-#include "backends/engine/files/filewriter.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/filewriter.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/versions/offers.h"
 
@@ -40,9 +40,6 @@ QStringList offerLines(const Site &site, const QStringList &published)
     }
     if (const QString newest = newerThanCatalogue(published); !newest.isEmpty()) {
         lines << Text::tr("Talos %1 is out, and needs a newer Castello.").arg(newest);
-    }
-    if (site.isLab) {
-        lines << Text::tr("The lab's Image Factory makes its versions up.");
     }
     return lines;
 }

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "backends/async/async.h"
-#include "backends/engine/sitepointer.h"
+#include "backends/engine/core/sitepointer.h"
 
 #include <QStringList>
 

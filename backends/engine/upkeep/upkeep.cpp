@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/upkeep/upkeep.h"
 
+#include "backends/engine/core/site.h"
 #include "backends/engine/etcd/etcdkeeping.h"
-#include "backends/engine/files/sitesecrets.h"
-#include "backends/engine/site.h"
-#include "backends/engine/upkeep/exports.h"
+#include "backends/engine/secrets/exports.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/engine/volumes/volumeobserver.h"
 #include "model/base/text.h"
 #include "model/health/assess.h"

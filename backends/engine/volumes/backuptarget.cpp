@@ -3,9 +3,9 @@
 // Source: longhorn-manager 1.12.1, backup_target_controller.go and backup_controller.go.
 #include "backends/engine/volumes/backuptarget.h"
 
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/secrets/backupkeys.h"
 #include "backends/kubernetes/kubernetesjson.h"
-#include "backends/providers/credentials.h"
 #include "model/base/text.h"
 #include "model/generate/flux/backupcomponents.h"
 
@@ -21,19 +21,6 @@ namespace {
 constexpr auto kTargetPatience = 2min; ///< with one that Longhorn has a complaint about
 constexpr auto kLongestSync = 12min; ///< a new Longhorn first pulls the images that it reads with
 
-/// The keys belong to the first endpoint that they are used with. Errors: Conflict for another one.
-Async<void> bindBucketKeys(SitePointer site, Backups backups)
-{
-    QUrl url(backups.endpoint.isEmpty() ? u"https://s3.amazonaws.com"_s : backups.endpoint);
-    url.setPort(url.port(url.scheme() == u"http" ? 80 : 443));
-    url.setScheme(u"https"_s); // a server is recorded as host and port
-    CASTELLO_CO_TRY(login, findReservedLogin(site->keys, backups.credentials, url));
-    if (login.isFirstUse) {
-        CASTELLO_CO_CHECK(allowServer(site->keys, backups.credentials, url));
-    }
-    co_return {};
-}
-
 /// A drain evicts the instance manager, and Longhorn makes none on a cordoned machine. Yet the
 /// machine goes on owning target and volumes, for which nothing is then done. Source: also
 /// instance_manager_controller.go.
@@ -48,10 +35,10 @@ Async<void> refuseDrainedMachines(VolumeAccess access)
         CASTELLO_CO_TRY(object, access.read({u"v1"_s, u"Node"_s, {}, name}));
         if (const KubernetesNode machine = toKubernetesNode(object);
             machine.isReady && machine.isUnschedulable) {
-            co_return failure(ErrorCode::Conflict,
-                Text::tr("%1 is drained, and Longhorn can neither back up nor restore while it is; "
-                         "“castello uncordon FILE %1” ends that")
-                    .arg(name));
+            co_return failureWithRemedy(ErrorCode::Conflict,
+                Text::tr("%1 is drained, and Longhorn can neither back up nor restore while it is")
+                    .arg(name),
+                {Text::tr("Uncordon it"), access.cluster->suggest(Suggestion::Uncordon, {name})});
         }
     }
     co_return {};
@@ -63,49 +50,6 @@ QDateTime lastSyncOf(const QJsonObject &target)
 }
 
 } // namespace
-
-Async<QJsonObject> backupKeys(ClusterPointer cluster)
-{
-    const SitePointer site = cluster->site;
-    const Backups backups = cluster->castle.components.backups.value_or(Backups());
-    if (!backups.isBucket()) {
-        co_return QJsonObject();
-    }
-    CASTELLO_CO_TRY(kept, site->keys->read(backups.credentials));
-    if (!kept && !site->isLab) {
-        co_return failure(ErrorCode::NotFound,
-            Text::tr("backups need KEY-ID:SECRET of their bucket, and %1 has no “%2”; %3")
-                .arg(site->keys->description(),
-                    backups.credentials,
-                    site->keys->remedy(backups.credentials)));
-    }
-    const QString keys = kept
-        ? QString::fromUtf8(KeptLogin::parse(*kept).credentials.reveal().trimmed())
-        : u"rehearsal:rehearsal"_s;
-    const QString id = keys.section(u':', 0, 0).trimmed();
-    const QString secret = keys.section(u':', 1).trimmed();
-    if (!backups.credentials.startsWith(kBackupsEntryPrefix) || id.isEmpty() || secret.isEmpty()) {
-        co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” holds no keys of a bucket; keep KEY-ID:SECRET there")
-                .arg(backups.credentials));
-    }
-    if (!site->isLab) {
-        CASTELLO_CO_CHECK(bindBucketKeys(site, backups));
-    }
-    QJsonObject data {{u"AWS_ACCESS_KEY_ID"_s, id}, {u"AWS_SECRET_ACCESS_KEY"_s, secret}};
-    if (!backups.endpoint.isEmpty()) {
-        data.insert(u"AWS_ENDPOINTS", backups.endpoint);
-    }
-    if (const QByteArray authority = cluster->castle.sources.authorityAt(backups.endpoint);
-        !authority.isEmpty()) {
-        data.insert(u"AWS_CERT", QString::fromLatin1(authority.trimmed()));
-    }
-    QJsonObject encoded; // so that a key which goes from the castle goes from the Secret
-    for (const QString &key : data.keys()) {
-        encoded.insert(key, QString::fromLatin1(data[key].toString().toUtf8().toBase64()));
-    }
-    co_return encoded;
-}
 
 Async<void> plantBackupKeys(VolumeAccess access)
 {

@@ -9,10 +9,6 @@ namespace castello {
 /// Gives the cluster the keys of the castle's bucket, if it has one. Errors: NotFound when neither
 /// the key store nor the cluster has them; InvalidInput.
 [[nodiscard]] Async<void> plantBackupKeys(VolumeAccess access);
-/// The `data` of that Secret; empty if the castle has no bucket. Errors: the same, and Conflict if
-/// the keys belong to another endpoint.
-[[nodiscard]] Async<QJsonObject> backupKeys(ClusterPointer cluster);
-
 /// Has Longhorn read its target now, and waits until it has. Errors: Unreachable, in Longhorn's
 /// words.
 [[nodiscard]] Async<void> syncBackupTarget(VolumeAccess access);

@@ -66,10 +66,10 @@ Async<QStringList> stopPods(VolumeAccess access, QStringList claims)
             co_return staying;
         }
         if (access.now() > end) {
-            co_return failure(ErrorCode::Timeout,
-                Text::tr("these pods do not end: %1. If their machine is dead, mark it with "
-                         "“castello out-of-service”")
-                    .arg(going.join(u", ")));
+            co_return failureWithRemedy(ErrorCode::Timeout,
+                Text::tr("these pods do not end: %1").arg(going.join(u", ")),
+                {Text::tr("If their machine has failed, mark it out of service"),
+                    access.cluster->suggest(Suggestion::OutOfService)});
         }
         access.say(Text::tr("%n pod(s) with volumes to end", nullptr, int(going.size())));
         CASTELLO_CO_CHECK(access.pause(attempt));
@@ -127,8 +127,8 @@ Async<LastBackup> makeLastBackup(VolumeAccess access)
 {
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
     if (const QList<KeptVolume> displaced = seen.displaced(); !displaced.isEmpty()) {
-        co_return failure(
-            ErrorCode::Conflict, displacedText(access.cluster->castle, displaced.first()));
+        co_return failureWithRemedy(ErrorCode::Conflict,
+            displacedNote(access.cluster->castle, displaced.first(), access.cluster->world.scope));
     }
     const QList<LivingVolume> due = volumesWithData(seen);
     if (!due.isEmpty()) {

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/steps/fluxrequests.h"
+#include "backends/engine/core/waits.h"
+#include "backends/kubernetes/kubernetesobjects.h"
 #include "model/volumes/livingvolumes.h"
 
 namespace castello {

@@ -35,8 +35,9 @@ Async<void> takeSnapshot(VolumeAccess access, LivingVolume volume, QString name)
             co_return {};
         }
         if (access.now() > end) { // it tries again after an error
-            co_return failure(ErrorCode::Timeout,
-                Text::tr("Longhorn takes no snapshot of it; “castello health” may say why"),
+            co_return failureWithRemedy(ErrorCode::Timeout,
+                Text::tr("Longhorn takes no snapshot of it"),
+                {Text::tr("To see why, run"), access.cluster->suggest(Suggestion::Health)},
                 snapshot[u"status"][u"error"].toString());
         }
         access.say(Text::tr("the snapshot of %1").arg(volume.name()));

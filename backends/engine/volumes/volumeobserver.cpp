@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/volumes/volumeobserver.h"
 
-#include "backends/engine/files/filewriter.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/filewriter.h"
+#include "backends/engine/core/site.h"
 #include "model/base/text.h"
 #include "model/document/realpath.h"
 #include "model/providers/porting.h"

@@ -6,6 +6,9 @@
 
 namespace castello {
 
+/// The entry of the lab's key store that holds the age identity of simulated clusters.
+inline constexpr QLatin1StringView kLabClusterIdentityName {"age-cluster"};
+
 /// `$XDG_STATE_HOME/castello/lab`, by default below `~/.local/state`.
 [[nodiscard]] QString defaultLabFolder();
 

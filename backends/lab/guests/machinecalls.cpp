@@ -83,8 +83,7 @@ YamlValue withSortedKeys(const YamlValue &value)
 QString difference(QByteArrayView before, QByteArrayView after)
 {
     const auto anew = [](QByteArrayView text) {
-        QList<YamlValue> documents
-            = readYamlDocuments(text).value_or(QList<YamlValue>());
+        QList<YamlValue> documents = readYamlDocuments(text).value_or(QList<YamlValue>());
         std::ranges::transform(documents, documents.begin(), withSortedKeys);
         return emitYamlDocuments(documents, {.indent = 4});
     };

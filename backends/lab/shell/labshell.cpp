@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/shell/labshell.h"
 
+#include "backends/lab/client/labpaths.h"
 #include "backends/lab/core/faults/faultreader.h"
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/core/operations/vmclone.h"
 #include "backends/lab/guests/flux/fluxrelease.h"
 #include "backends/lab/shell/drills.h"
+#include "backends/secrets/age/agekeys.h"
+#include "backends/secrets/keystores/keystore.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -452,7 +455,15 @@ QJsonObject LabShell::vitals(const QJsonObject &request)
 
 QJsonObject LabShell::secretRead(const QJsonObject &request)
 {
-    const auto found = m_secrets.constFind(request[u"name"_s].toString());
+    const QString name = request[u"name"_s].toString();
+    // Created here, so that two clients that start together get the same identity.
+    if ((name == kOperatorIdentityName || name == kLabClusterIdentityName)
+        && !m_secrets.contains(name)) {
+        if (const auto identity = AgeIdentity::create()) {
+            m_secrets.insert(name, identity->toText());
+        }
+    }
+    const auto found = m_secrets.constFind(name);
     if (found == m_secrets.constEnd()) {
         return {{u"missing"_s, true}};
     }

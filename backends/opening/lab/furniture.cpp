@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/opening/lab/furniture.h"
 
-#include "backends/engine/folders.h"
 #include "backends/imagefactory/imagefactory.h"
+#include "backends/opening/target.h"
 #include "model/castle/machine.h"
 #include "model/providers/aws/awslayout.h"
 #include "model/providers/aws/instancetypes.h"

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/opening/lab/rehearsal.h"
 
-#include "backends/engine/folders.h"
 #include "backends/http/httpclient.h"
 #include "backends/lab/client/attachedclock.h"
 #include "backends/lab/client/labaddressmap.h"
@@ -10,9 +9,13 @@
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/opening/lab/furniture.h"
+#include "backends/opening/lab/standins.h"
 #include "backends/opening/makesite.h"
+#include "backends/opening/target.h"
 #include "backends/providers/aws/awsprovider.h"
 #include "backends/providers/proxmox/openproxmox.h"
+#include "backends/secrets/keystores/operatoridentity.h"
+#include "model/base/text.h"
 #include "model/providers/aws/awslayout.h"
 #include "model/providers/porting.h"
 #include "model/providers/proxmox/proxmoxkind.h"
@@ -81,7 +84,7 @@ Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std
     CASTELLO_CO_TRY(credentials, lab.credentials(stop));
     const TlsTrust factoryTrust {GivenAuthorities {credentials.authority}, kLoopback, {}};
     const QUrl releases(credentials.factoryUrl + "/flux"_L1);
-    site->labServers = {credentials.url, credentials.factoryUrl};
+    site->otherServers = {credentials.url, credentials.factoryUrl};
     if (const auto set
         = setSources(*site, {QUrl(credentials.factoryUrl), factoryTrust}, {releases, factoryTrust});
         !set) {
@@ -105,6 +108,19 @@ Async<void> connectToLabProviders(std::shared_ptr<Site> site, LabClient lab, std
         site->providers.insert(key, *provider);
     }
     co_return {};
+}
+
+Async<void> useLabIdentities(std::shared_ptr<Site> site)
+{
+    CASTELLO_CO_TRY(operators, readOperatorIdentities(site->keys));
+    CASTELLO_CO_TRY(cluster, site->keys->read(kLabClusterIdentityName));
+    if (!cluster) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr(
+                "the running lab is from an earlier version; stop it with “castello lab stop”"));
+    }
+    co_return AgeIdentity::parse(*cluster).transform(
+        [&](const AgeIdentity &identity) { useStandIns(*site, operators, identity); });
 }
 
 /// So that the lab knows what the images of its templates are.
@@ -132,9 +148,9 @@ Async<LabAccess> openLabAccess(std::stop_token stop)
     co_return access;
 }
 
-Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std::stop_token stop)
+Async<std::shared_ptr<Site>> openRehearsal(
+    Castle castle, std::optional<double> speed, std::stop_token stop)
 {
-    castle = castleAt(castle);
     for (const ProviderKind *kind : kindsOf(castle)) {
         if (kind != ProxmoxSettings::kind() && kind != AwsSettings::kind()) {
             co_return failure(ErrorCode::InvalidInput,
@@ -154,17 +170,21 @@ Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std
     }
     CASTELLO_CO_TRY(status, lab.status(stop));
     CASTELLO_CO_CHECK(lab.furnish(furnitureFor(castle), stop));
-    made->isLab = true;
+    made->providersShareServer = true;
     made->castle.secrets.bundle
         = ownFile(castle, SecretsSettings().bundle); // in our folder, whatever the file says
     made->speed = status.speed;
+    // A busy computer must not time a fast lab out, so every step gets a minute of real time.
+    made->leastStepTimeout = std::chrono::seconds(status.speed > 1 ? qint64(60 * status.speed) : 0);
+    made->parallelSteps = std::max(8, int(made->parallelSteps / status.speed));
     made->filesFolder = rehearsalFolder(castle) + "/infrastructure"_L1;
-    made->stateFolder = journalFolderOf(castle, true);
+    made->stateFolder = journalFolderAt(castle, Place::Lab);
     made->fluxFolder = rehearsalFolder(castle) + "/flux"_L1;
     const QString repositories = labFolder() + "/git"_L1;
     if (made->infrastructure) {
         GitRemote &remote = made->infrastructure->remote;
         made->infrastructure->folder = made->filesFolder;
+        made->infrastructureName = Text::tr("the lab's stand-in for %1").arg(remote.url);
         remote.url = labRepositoryPath(repositories, labInfrastructure(castle));
     }
     if (made->workloads) {
@@ -173,7 +193,6 @@ Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std
         remote.url = labRepositoryPath(repositories, remote.url);
     }
     made->extraSubjectNames = {kLoopback};
-    made->dnsToken = Secret("(rehearsal)");
     const auto idleTime = qEnvironmentVariableIntValue("CASTELLO_LAB_SKIP_IDLE") != 0
         ? AttachedClock::IdleTime::Skip
         : AttachedClock::IdleTime::Wait;
@@ -185,6 +204,7 @@ Async<SitePointer> openRehearsal(Castle castle, std::optional<double> speed, std
     made->addresses = std::make_shared<LabAddressMap>(lab);
     made->network = std::make_shared<SocketNetwork>(made->addresses);
     made->keys = std::make_shared<LabKeyStore>(lab);
+    CASTELLO_CO_CHECK(useLabIdentities(made));
     CASTELLO_CO_CHECK(connectToLabProviders(made, lab, stop));
     CASTELLO_CO_CHECK(makeLabImagesKnown(made, stop));
     co_return made;

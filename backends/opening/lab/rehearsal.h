@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/sitepointer.h"
+#include "backends/engine/core/sitepointer.h"
 #include "backends/http/addressmap.h"
 #include "backends/secrets/keystores/keystore.h"
 #include "model/castle/castle.h"
@@ -13,7 +13,7 @@ namespace castello {
 
 /// A castle in the lab, which is started when it does not run and furnished with what the castle
 /// names. Without a speed it stays as fast as it is. Errors: those of startLab and the lab.
-[[nodiscard]] Async<SitePointer> openRehearsal(
+[[nodiscard]] Async<std::shared_ptr<Site>> openRehearsal(
     Castle castle, std::optional<double> speed, std::stop_token stop);
 
 /// What it takes to reach the lab's machines and files without a castle.

@@ -166,8 +166,9 @@ void settleSettings(Assembly &assembly)
     assembly.record(Fact::Name, u"metadata.name"_s, castle.name, noFileTells());
     assembly.assume(u"metadata.id"_s,
         {},
-        ImportText::tr("a new one, so no VM that lives is the castle's; see “castello adopt”, or "
-                       "where Castello made them, set the id from their notes"));
+        ImportText::tr(
+            "a new one, so no VM that lives is the castle's; see the command “adopt”, or "
+            "where Castello made them, set the id from their notes"));
     castle.versions = usualVersions();
     settleTalos(assembly);
     settleKubernetes(assembly);

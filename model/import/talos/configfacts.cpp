@@ -358,8 +358,8 @@ void tellOfSecrets(const SourcePlace &place, FoundCluster &found)
 {
     found.report.leaveOut(place,
         u"secrets"_s,
-        ImportText::tr("without them a deploy makes another cluster; bring them along with "
-                       "“castello secrets import”"));
+        ImportText::tr("without them a deploy makes another cluster; bring them along with the "
+                       "command “secrets import”"));
 }
 
 } // namespace castello

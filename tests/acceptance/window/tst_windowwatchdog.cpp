@@ -170,7 +170,7 @@ void TestWindowWatchdog::rehearse()
 {
     WindowDriver driver;
     Workspace *workspace = driver.window().workspace();
-    workspace->run.setSpeed(20);
+    workspace->access.setSpeed(20);
     workspace->session.replaceText(twoHundredMachines());
     QCOMPARE(driver.errorCount(), 0);
     driver.click(u"deployButton"_s);

@@ -66,7 +66,7 @@ WindowDriver::WindowDriver()
     }
     applyStyle(*qApp);
     m_window = std::make_unique<MainWindow>();
-    m_window->workspace()->run.setSpeed(kLabSpeed);
+    m_window->workspace()->access.setSpeed(kLabSpeed);
     QObject::connect(
         &m_window->workspace()->run, &RunController::consentWanted, m_window.get(), [this] {
             m_ended.reset();

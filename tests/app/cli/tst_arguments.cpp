@@ -31,7 +31,7 @@ void TestArguments::takesWhatIsDocumented()
     QVERIFY(arguments.has_value());
     QCOMPARE(arguments->command, u"deploy"_s);
     QCOMPARE(arguments->positional, QStringList {u"my.yaml"_s});
-    QVERIFY(arguments->isLab());
+    QVERIFY(arguments->target.isLab());
     QVERIFY(arguments->isConfirmed);
     QCOMPARE(arguments->speed, 60.0);
     QCOMPARE(parseArguments({u"lab"_s, u"status"_s})->command, u"lab status"_s);

@@ -4,8 +4,8 @@
 #include "app/run/enginejobs.h"
 #include "app/run/quietlook.h"
 #include "app/workspace.h"
-#include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/opening/target.h"
 #include "tests/support/await.h"
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
@@ -111,7 +111,7 @@ void TestRunController::init()
     qputenv("XDG_STATE_HOME", m_home->path().toUtf8());
     qputenv("XDG_RUNTIME_DIR", m_home->path().toUtf8());
     m_workspace = std::make_unique<Workspace>();
-    m_workspace->run.setSpeed(60);
+    m_workspace->access.setSpeed(60);
     openSample();
 }
 
@@ -203,7 +203,7 @@ void TestRunController::aQuietLookCostsTwoRequests()
     const auto reads = [&lab] {
         return test::await(lab->status({})).value_or(LabStatus()).requests[u"reads"_s].toInt();
     };
-    const JobSite site {m_workspace->session.castle(), Place::Lab, 60, m_home->path(), {}};
+    const SiteRequest site {m_workspace->session.castle(), {Place::Lab}};
     const auto first = test::await(lookAround(site, {}, {}));
     QVERIFY(first && *first);
     const int before = reads();
@@ -387,7 +387,8 @@ void TestRunController::showsNothingOfACastleThatIsNotOpenAnyMore()
         openTwin();
     }
     QVERIFY(!m_workspace->run.hasUnfinishedRun());
-    QTRY_VERIFY_WITH_TIMEOUT(m_workspace->run.activity() == RunController::Activity::Idle, kLong);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        !m_workspace->run.isBusy() && !m_workspace->monitor.poller().isReading(), kLong);
     QVERIFY(ready.isEmpty() && !m_workspace->live.plan());
     const auto &world = m_workspace->live.world();
     QVERIFY(!world || world->ownership.ours.isEmpty());
@@ -417,7 +418,7 @@ void TestRunController::leavesAResumableJournalWhenTheWindowCloses()
     planFor(Plan::Purpose::Deploy);
     runUntil(StepKind::CreateVm);
     m_workspace = std::make_unique<Workspace>(); // joins the thread of the old one
-    m_workspace->run.setSpeed(60);
+    m_workspace->access.setSpeed(60);
     openSample();
     QVERIFY(m_workspace->run.hasUnfinishedRun());
     QSignalSpy consent(&m_workspace->run, &RunController::consentWanted);
@@ -483,7 +484,7 @@ void TestRunController::resetsNoLabThatIsAtWork()
     QCOMPARE(m_workspace->run.activity(), RunController::Activity::Running);
     m_workspace->run.cancel();
     QTRY_VERIFY_WITH_TIMEOUT(!m_workspace->run.isBusy(), kLong);
-    m_workspace->run.setPlace(Place::Providers);
+    m_workspace->access.setPlace(Place::Providers);
     m_workspace->run.resetLab();
     QVERIFY(!m_workspace->run.isBusy());
 }
@@ -491,7 +492,7 @@ void TestRunController::resetsNoLabThatIsAtWork()
 void TestRunController::aResetThatTheLabDoesNotHearCanBeCancelled()
 {
     planFor(Plan::Purpose::Deploy);
-    QTRY_COMPARE(m_workspace->run.activity(), RunController::Activity::Idle);
+    QTRY_VERIFY(!m_workspace->run.isBusy() && !m_workspace->monitor.poller().isReading());
     const int process = labProcess();
     QVERIFY(process > 1);
     QCOMPARE(::kill(process, SIGSTOP), 0);

@@ -53,7 +53,7 @@ int running(Workspace *workspace)
 /// Deploys to the lab until `machines` run; false when that did not come to be.
 bool rehearseUntil(Workspace *workspace, int machines)
 {
-    workspace->run.setSpeed(kLabSpeed);
+    workspace->access.setSpeed(kLabSpeed);
     QObject::connect(&workspace->run,
         &RunController::planReady,
         &workspace->run,

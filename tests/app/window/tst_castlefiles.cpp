@@ -119,11 +119,11 @@ void TestCastleFiles::aCastleKeepsItsIdentityWhenItIsFirstSaved()
     QVERIFY(!session.isModified());
     const auto id = session.castle().id;
     QVERIFY(id);
-    const QString journal = m_stage->window->workspace()->run.journalFolder();
+    const QString journal = m_stage->window->workspace()->access.journalFolder();
     trigger(u"file.save"_s);
     const QString path = saveAs(u"mine.castle.yaml"_s);
     QVERIFY(session.castle().id == id);
-    QCOMPARE(m_stage->window->workspace()->run.journalFolder(), journal);
+    QCOMPARE(m_stage->window->workspace()->access.journalFolder(), journal);
     QVERIFY(!session.isModified());
     QCOMPARE(test::contentOf(path), session.text());
 }
@@ -132,9 +132,9 @@ void TestCastleFiles::twoNewCastlesShareNothing()
 {
     const RunController &run = m_stage->window->workspace()->run;
     trigger(u"file.new"_s);
-    const QString first = run.journalFolder();
+    const QString first = run.access().journalFolder();
     trigger(u"file.new"_s);
-    QVERIFY(run.journalFolder() != first);
+    QVERIFY(run.access().journalFolder() != first);
 }
 
 void TestCastleFiles::theSampleIsTheSameUntilItIsSaved()

@@ -54,7 +54,7 @@ private Q_SLOTS:
         const auto end = qScopeGuard(endLab);
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
         Workspace &workspace = *stage.window->workspace();
-        workspace.run.setSpeed(200);
+        workspace.access.setSpeed(200);
         choose(stage, u"Lab as cloud"_s);
         stage.window->actionRegistry()->action(u"run.deploy"_s)->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(stage.window->findChild<QPushButton *>(u"portContinue"_s), kLong);
@@ -99,7 +99,7 @@ private Q_SLOTS:
                         .replace("cni: flannel", "cni: none"))
                 .isEmpty());
         RunController &run = stage.window->workspace()->run;
-        run.setSpeed(200);
+        run.access().setSpeed(200);
         choose(stage, u"Lab as cloud"_s);
         QSignalSpy planned(&run, &RunController::planReady);
         run.makePlan(Plan::Purpose::Deploy);
@@ -108,8 +108,10 @@ private Q_SLOTS:
         run.carryOut();
         QVERIFY(ended.wait(kLong));
         const auto report = ended.first().first().value<RunReport>();
-        CASTELLO_SAYS(
-            report.summary + report.remedy, u"“castello kubeconfig FILE --provider lab/cloud”");
+        CASTELLO_SAYS(report.summary,
+            u"castello kubeconfig %1 --provider lab/cloud"_s.arg(
+                stage.window->workspace()->session.path()));
+        QCOMPARE(report.command.value().kind, Suggestion::Kubeconfig);
     }
 
     void aRehearsalInTheCloudIsResumedThere()
@@ -121,15 +123,13 @@ private Q_SLOTS:
         const RunController &run = stage.window->workspace()->run;
         const SystemClock clock;
         const Castle replica = castleAt(stage.window->workspace()->session.castle(), u"cloud"_s);
-        QVERIFY(Journal::open(RunController::journalFolder(replica, Place::Lab), &clock)
-                .value()
-                ->beginRun({}));
+        QVERIFY(Journal::open(journalFolderAt(replica, Place::Lab), &clock).value()->beginRun({}));
         choose(stage, u"Lab as cloud"_s);
         QTRY_VERIFY(stage.window->findChild<QAbstractButton *>(u"resumeNow"_s));
         QSignalSpy planned(&run, &RunController::planReady);
         stage.window->findChild<QAbstractButton *>(u"resumeNow"_s)->click();
         QVERIFY(planned.wait(kLong));
-        QCOMPARE(run.providerArgument(), u"lab/cloud"_s);
+        QCOMPARE(run.access().target().toString(), u"lab/cloud"_s);
     }
 
     void theMachinesAtHomeDoNotStandInForACloudThatIsGone()
@@ -138,11 +138,11 @@ private Q_SLOTS:
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
         choose(stage, u"cloud (real account)"_s);
         const RunController &run = stage.window->workspace()->run;
-        QCOMPARE(run.place(), Place::Providers);
-        QCOMPARE(run.castle().name, u"tazlab-cloud"_s);
+        QCOMPARE(run.access().place(), Place::Providers);
+        QCOMPARE(run.access().castle().name, u"tazlab-cloud"_s);
         QVERIFY(stage.window->workspace()->session.open(
             sourcePath(u"resources/samples/tazlab.castle.yaml"_s)));
-        QCOMPARE(run.place(), Place::Lab);
+        QCOMPARE(run.access().place(), Place::Lab);
         QVERIFY(!stage.window->actionRegistry()->action(u"castle.port"_s)->isEnabled());
     }
 };

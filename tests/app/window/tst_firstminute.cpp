@@ -3,9 +3,9 @@
 // A newcomer with a mouse and a lab: from the first start to a castle of their own, and its drills.
 #include "app/panels/canvas/canvasview.h"
 #include "app/panels/living/livingtable.h"
-#include "app/run/deployedsnapshot.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/style/appstyle.h"
+#include "backends/engine/workflow/deployedsnapshot.h"
 #include "backends/run/history.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
@@ -111,7 +111,7 @@ private Q_SLOTS:
         m_stage->window->begin({});
         m_stage->window->resize(1440, 900);
         QVERIFY(test::waitForPanels(m_stage->window.get()));
-        workspace().run.setSpeed(60);
+        workspace().access.setSpeed(60);
     }
 
     void cleanupTestCase()
@@ -140,7 +140,7 @@ private Q_SLOTS:
 
     void remembersWhatWasDeployedAndWhen()
     {
-        const QString folder = workspace().run.journalFolder();
+        const QString folder = workspace().access.journalFolder();
         QTRY_VERIFY_WITH_TIMEOUT(readDeployedSnapshot(folder), kLong);
         workspace().session.undoStack()->undo(); // what was edited during the run
         QVERIFY(std::ranges::contains(
@@ -187,7 +187,8 @@ private Q_SLOTS:
 
     void survivesACrash()
     {
-        workspace().run.setActive(false); // as behind another window, where only the watch looks
+        workspace().monitor.poller().setActive(
+            false); // as behind another window, where only the watch looks
         click(u"now.drill.crash"_s);
         QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
         awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);

@@ -5,7 +5,9 @@
 #include "app/panels/living/logview.h"
 #include "app/run/sidejob.h"
 #include "app/window/workbench.h"
+#include "backends/engine/core/site.h"
 #include "backends/lab/client/labpaths.h"
+#include "backends/opening/target.h"
 #include "tests/backends/git/person.h"
 #include "tests/support/labend.h"
 #include "tests/support/sample.h"
@@ -21,6 +23,7 @@
 #include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTcpSocket>
 
 namespace tst_livingwindow {
@@ -89,10 +92,12 @@ class TestLivingWindow : public QObject
         RunController &run = workspace().run;
         run.makePlan(purpose);
         QTRY_VERIFY_WITH_TIMEOUT(!run.isBusy(), kLong);
+        QSignalSpy ended(&run, &RunController::runEnded);
+        const Phase before = monitor().phase();
         run.carryOut();
-        QTRY_COMPARE_WITH_TIMEOUT(monitor().phase(), Phase::Paused, kLong);
         QVERIFY(!command("cluster.restart")->isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(monitor().phase() != Phase::Paused, kLong);
+        QCOMPARE(monitor().phase(), before); // the watch goes on during the run
+        QVERIFY(ended.wait(kLong));
     }
 
 public Q_SLOTS:
@@ -109,7 +114,7 @@ private Q_SLOTS:
                                        "replicas: 1}\n  backups: {target: 'nfs://nas.lan:/castle', "
                                        "schedule: '*/2 * * * *', retain: 100}")
             + "apps: {blog: {image: ghcr.io/tazlab/blog:1.4}}\n");
-        workspace().run.setSpeed(60);
+        workspace().access.setSpeed(60);
         runToItsEnd(Plan::Purpose::Deploy);
         QTRY_COMPARE_WITH_TIMEOUT(
             find<QPushButton>("healthState")->text() + monitor().summary().left(10),
@@ -217,13 +222,17 @@ private Q_SLOTS:
         SideJob job(&workspace().run);
         QString said;
         job.startAt<void>(
-            workspace().run.livingSite().value(),
-            [](SitePointer, std::stop_token) -> Async<void> {
-                co_return failure(ErrorCode::Conflict, u"“castello uncordon FILE worker-1”"_s);
+            workspace().access.livingSite().value(),
+            [](SitePointer site, std::stop_token) -> Async<void> {
+                co_return failureWithRemedy(ErrorCode::Conflict,
+                    {},
+                    {u"Run"_s, site->suggest(Suggestion::Uncordon, {u"worker-1"_s})});
             },
-            [&said](const Result<void> &outcome) { said = outcome.error().message; });
-        QTRY_COMPARE_WITH_TIMEOUT(
-            said, u"“castello uncordon FILE --provider lab worker-1”"_s, kLong);
+            [&said](const Result<void> &outcome) {
+                said = outcome.error().remedy.command->toString();
+            });
+        QTRY_VERIFY_WITH_TIMEOUT(said.startsWith(u"castello uncordon "), kLong);
+        QVERIFY2(said.endsWith(u" worker-1 --provider lab"), qPrintable(said));
     }
 
     void asksBeforeItLeavesARestart()
@@ -282,8 +291,17 @@ private Q_SLOTS:
 
     void endsWithTheCastle()
     {
-        workspace().run.setSpeed(60);
+        workspace().access.setSpeed(60);
+        int mostTroubles = 0;
+        const QObject listening;
+        connect(&monitor(), &CastleMonitor::changed, &listening, [&] {
+            if (workspace().live.isRunning()) {
+                mostTroubles = std::max(mostTroubles, monitor().health()->attentionCount());
+            }
+        });
+        const int before = monitor().health()->attentionCount();
         runToItsEnd(Plan::Purpose::Destroy);
+        QCOMPARE_GT(mostTroubles, before); // Health showed the machines going down
         QTRY_COMPARE_WITH_TIMEOUT(monitor().phase(), Phase::NotDeployed, kLong);
         QCOMPARE(monitor().health()->rowCount(), 0);
     }

@@ -210,11 +210,11 @@ void TestMainWindow::theLastCastleIsOpenedAgainAfterAKill()
 {
     const QString path = m_stage->open(test::sampleCastleText().replace(
         "name: tazlab", "name: tazlab\n  id: 0b9de0a8-6f0a-4b5e-9a53-0f6c3b1f7a11"));
-    m_stage->window->workspace()->run.setPlace(Place::Providers);
+    m_stage->window->workspace()->access.setPlace(Place::Providers);
     m_stage->window = std::make_unique<MainWindow>(); // the old one was never closed
     m_stage->window->begin({});
     QCOMPARE(m_stage->window->workspace()->session.path(), path);
-    QVERIFY(m_stage->window->workspace()->run.place() == Place::Providers);
+    QVERIFY(m_stage->window->workspace()->access.place() == Place::Providers);
 }
 
 void TestMainWindow::theSampleIsOpenedAgain()

@@ -14,6 +14,7 @@
 #include "tests/support/windowstage.h"
 
 #include <QAccessible>
+#include <QClipboard>
 #include <QDockWidget>
 #include <QLabel>
 #include <QPushButton>
@@ -55,6 +56,7 @@ private Q_SLOTS:
     void cleanup();
     void aRunThatFailedWithoutAFailedStepSaysWhy();
     void aRunThatFailedInManyStepsSaysItInOneSentence();
+    void aRemedyIsAButton();
     void theWelcomePageDoesNotCountProblems();
     void theWelcomePageSaysHowToGoBackToTheCastle();
     void aMessageThatCannotBeFollowedSaysWhy();
@@ -115,6 +117,21 @@ void TestNotices::click(const QString &name)
     };
     QTRY_VERIFY2(find() != nullptr, qPrintable(name));
     QTest::mouseClick(find(), Qt::LeftButton);
+}
+
+void TestNotices::aRemedyIsAButton()
+{
+    const auto failWith = [this](Suggestion kind) {
+        const SuggestedCommand command {kind, {u"a.castle.yaml"_s, u"cloud"_s}};
+        Q_EMIT m_stage->window->workspace()->run.failed(
+            failureWithRemedy(ErrorCode::Conflict, u"etcd is down"_s, {u"Run"_s, command}).error());
+        click(u"remedy"_s);
+    };
+    failWith(Suggestion::Recover);
+    QCOMPARE(
+        QGuiApplication::clipboard()->text(), u"castello recover a.castle.yaml --provider cloud"_s);
+    failWith(Suggestion::Health);
+    QTRY_VERIFY(!m_stage->window->findChild<QDockWidget *>(u"health"_s)->visibleRegion().isEmpty());
 }
 
 void TestNotices::aRunThatFailedWithoutAFailedStepSaysWhy()
@@ -208,14 +225,13 @@ void TestNotices::aRunThatDidNotEndAtTheProvidersIsResumedThere()
         "name: tazlab", "name: tazlab\n  id: 0b9de0a8-6f0a-4b5e-9a53-0f6c3b1f7a11");
     const auto castle = CastleDocument::fromText(text).castle();
     const SystemClock clock;
-    const auto journal
-        = Journal::open(RunController::journalFolder(*castle, Place::Providers), &clock);
+    const auto journal = Journal::open(journalFolderAt(*castle, Place::Providers), &clock);
     QVERIFY(journal && (*journal)->beginRun({}));
     const RunController &run = m_stage->window->workspace()->run;
-    QVERIFY(run.place() == Place::Lab && !m_stage->open(text).isEmpty());
+    QVERIFY(run.access().place() == Place::Lab && !m_stage->open(text).isEmpty());
     QVERIFY(said(u"unfinishedRun"_s).contains("at its providers"_L1));
     click(u"resumeNow"_s);
-    QVERIFY(run.place() == Place::Providers);
+    QVERIFY(run.access().place() == Place::Providers);
 }
 
 void TestNotices::aMessageMovesAndCoversNothing_data()
@@ -282,12 +298,12 @@ void TestNotices::showingTheRunLeadsToTheCastle()
 void TestNotices::tellsWhenACastlesTimeIsOver()
 {
     Workspace &workspace = *m_stage->window->workspace();
-    workspace.run.refresh(); // the first look finds nothing, and comes when it likes
-    QTRY_COMPARE(workspace.run.activity(), RunController::Activity::Idle);
+    workspace.monitor.poller().refresh(); // the first look finds nothing, and comes when it likes
+    QTRY_VERIFY(!workspace.run.isBusy() && !workspace.monitor.poller().isReading());
     const auto bornBefore = [&](std::chrono::minutes age) {
         WorldView view;
         view.bornAt = QDateTime::currentDateTimeUtc().addDuration(-age);
-        workspace.live.setWorld(view);
+        workspace.live.publish({view});
     };
     QVERIFY(workspace.session.change({u"lifetime"_s, {{u"metadata.lifetime"_s, u"12h"_s}}}));
     bornBefore(60min);
@@ -301,7 +317,7 @@ void TestNotices::tellsWhenACastlesTimeIsOver()
     QTRY_VERIFY(said(u"lifetime"_s).isEmpty());
     workspace.session.undoStack()->undo();
     QVERIFY(said(u"lifetime"_s).contains("expired on"_L1));
-    workspace.live.setWorld({}); // destroyed
+    workspace.live.publish({}); // destroyed
     QTRY_VERIFY(said(u"lifetime"_s).isEmpty());
 }
 

@@ -90,7 +90,7 @@ void TestRevealedSecrets::initTestCase()
     QVERIFY(test::waitForPanels(m_window.get()));
     m_code = m_window->findChild<CodeView *>(u"previewText"_s);
     RunController &run = m_window->workspace()->run;
-    run.setSpeed(60);
+    run.access().setSpeed(60);
     QSignalSpy consent(&run, &RunController::consentWanted);
     QSignalSpy ended(&run, &RunController::runEnded);
     run.deploy();

@@ -5,7 +5,7 @@
 // without a window.
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
-#include "backends/engine/folders.h"
+#include "backends/opening/target.h"
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
@@ -96,7 +96,7 @@ void TestRunEnds::openWindow(double speed)
 {
     m_window.reset();
     m_window = std::make_unique<MainWindow>();
-    m_window->workspace()->run.setSpeed(speed);
+    m_window->workspace()->access.setSpeed(speed);
     m_window->resize(1440, 900);
     m_window->show();
     m_window->begin(m_file);

@@ -155,7 +155,7 @@ private Q_SLOTS:
         host.disk = Mebibytes {16 << 20};
         view.world.gitOps.emplace().kustomizations
             = {{u"app-blog"_s, true, u"Applied revision: main@sha1:"_s + QString(40, u'a')}};
-        workspace().live.setWorld(view);
+        workspace().live.publish({view});
         CASTELLO_SAYS(factsAbout(u"providers.home.hosts.pve"_s), u"376.0 GiB of 16.0 TiB");
         QVERIFY(factsAbout(u"apps.blog"_s).endsWith(u"sha1:aaaaaaa"));
     }
@@ -236,7 +236,7 @@ private Q_SLOTS:
         WorldView view;
         view.world.gitOps.emplace().kustomizations = {{u"infra-longhorn"_s, true, {}}};
         view.ownership.ours.insert(machinesOf(workspace().session.castle()).first().id, {});
-        workspace().live.setWorld(view); // the watch begins, of this castle
+        workspace().live.publish({view}); // the watch begins, of this castle
         const HealthNews first = test::madeUpNews(1);
         test::playNews(&workspace(), first);
         test::playNews(&workspace(), test::failureOf(first, u"machine/worker-1"_s));

@@ -97,7 +97,7 @@ void TestSnapshotCommand::initTestCase()
     m_action = m_actions->action(u"castle.snapshot"_s);
     m_workspace->session.start(smallCastle());
     RunController &run = m_workspace->run;
-    run.setSpeed(60);
+    run.access().setSpeed(60);
     QSignalSpy consent(&run, &RunController::consentWanted);
     QSignalSpy ended(&run, &RunController::runEnded);
     run.deploy();

@@ -4,7 +4,7 @@ castello_add_test_program(tests_engine)
 # The whole of a castle's life in virtual time.
 castello_add_library(castello_test_stage)
 target_sources(castello_test_stage PRIVATE guestmachine.cpp guestnetwork.cpp guestwire.cpp stage.cpp)
-target_link_libraries(castello_test_stage PUBLIC castello_engine castello_lab_shell castello_test_places)
+target_link_libraries(castello_test_stage PUBLIC castello_opening castello_lab_shell castello_test_places)
 castello_add_library(castello_test_castlestage)
 target_sources(castello_test_castlestage PRIVATE castlestage.cpp)
 target_link_libraries(castello_test_castlestage PUBLIC castello_test_stage castello_aws castello_proxmox)
@@ -36,6 +36,7 @@ castello_add_test(tst_talosways LINK castello_test_castlestage)
 castello_add_test(files/tst_tofurenewal LINK castello_test_castlestage)
 castello_add_test(tst_upgrades LINK castello_test_castlestage
     SHARDS 4 SWEEP goesOnAfterABlowAtEveryChange PROPERTIES COST 20 TIMEOUT 7200)
+castello_add_test(tst_workflow LINK castello_test_castlestage)
 castello_add_test(tst_upkeep LINK castello_test_castlestage)
 castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_test_schema
     SHARDS 4 SWEEP goesOnAfterABlowAtEveryChange PROPERTIES COST 20 TIMEOUT 7200)

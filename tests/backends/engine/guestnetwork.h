@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/machines/machinenetwork.h"
+#include "backends/engine/core/machinenetwork.h"
 #include "tests/backends/engine/guestwire.h"
 
 namespace castello::test {

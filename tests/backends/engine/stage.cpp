@@ -4,6 +4,8 @@
 
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/guests/flux/fluxrelease.h"
+#include "backends/opening/lab/standins.h"
+#include "backends/opening/target.h"
 #include "backends/secrets/age/agekeys.h"
 #include "backends/secrets/sops/bundlefile.h"
 #include "model/generate/flux/generateflux.h"
@@ -12,6 +14,7 @@
 #include "tests/backends/engine/guestnetwork.h"
 #include "tests/support/factorytransport.h"
 #include "tests/support/files.h"
+#include "tests/support/nobodyanswers.h"
 #include "tests/support/testsecrets.h"
 
 #include <QDateTime>
@@ -54,17 +57,15 @@ Async<StageOutcome> planAndRun(Stage *stage, Plan::Purpose purpose, std::stop_to
     const SitePointer site = stage->open();
     auto *running = &stage->runningSteps;
     StageOutcome outcome;
-    const auto journal = takeJournal(*site);
-    if (!journal) {
-        co_return std::unexpected(journal.error());
-    }
-    CASTELLO_CO_TRY(planned, observeAndPlan(site, purpose, stop));
-    outcome.plan = planned.plan;
-    outcome.plan.allowsDataLoss = stage->allowsDataLoss;
-    if (stage->confirmed) {
-        stage->confirmed(outcome.plan);
-    }
-    const auto listen = [&outcome, running, clock = site->clock](const RunEvent &event) {
+    DeployWorkflow workflow(site, {purpose, stage->isWithoutData, stage->allowsDataLoss});
+    WorkflowView view;
+    view.showProposal = [&] {
+        outcome.plan = workflow.planned.plan;
+        if (stage->confirmed) {
+            stage->confirmed(outcome.plan);
+        }
+    };
+    view.onEvent = [&outcome, running, clock = site->clock](const RunEvent &event) {
         outcome.said.append({clock->now(), event.error ? event.error->toString() : event.message});
         if (event.state == StepState::Running) {
             running->insert(event.step,
@@ -76,11 +77,16 @@ Async<StageOutcome> planAndRun(Stage *stage, Plan::Purpose purpose, std::stop_to
                     + (event.error ? event.error->toString() : event.message);
         }
     };
-    const auto begun = site->clock->now();
-    CASTELLO_CO_TRY(run, carryOut(planned.cluster, *journal, outcome.plan, listen, stop));
-    outcome.run = run;
-    outcome.took
-        = std::chrono::duration_cast<std::chrono::milliseconds>(site->clock->now() - begun);
+    auto begun = site->clock->now();
+    view.runBegins = [&](const PlannedWorld &) { begun = site->clock->now(); };
+    view.runEnded = [&](const RunOutcome &) {
+        outcome.took
+            = std::chrono::duration_cast<std::chrono::milliseconds>(site->clock->now() - begun);
+    };
+    CASTELLO_CO_CHECK(workflow.perform(view, stop));
+    outcome.run = workflow.outcome;
+    outcome.objection = workflow.verification ? workflow.verification->objection
+                                              : workflow.verification.error().toString();
     co_return outcome;
 }
 
@@ -93,7 +99,7 @@ Stage::Stage(Castle wanted)
 {
     castle.id = kCastleId;
     castle.gitops = {};
-    m_keys->entries.insert(kOperatorIdentityName, operatorIdentity());
+    keys->entries.insert(kOperatorIdentityName, operatorIdentity());
     const auto keep = [&](const QString &name, const SecretsBundle &bundle) {
         const QString path = m_folder.filePath(u"infrastructure/"_s + name);
         QDir().mkpath(QFileInfo(path).path());
@@ -122,7 +128,9 @@ std::shared_ptr<Site> Stage::open()
     auto site = std::make_shared<Site>();
     site->castle = castleAt(castle, cloud);
     site->castleId = castle.id.value_or(kCastleId);
-    site->isLab = true; // secrets are encrypted for whoever the key store knows
+    site->providersShareServer = true;
+    site->scope.provider = Target {Place::Lab, cloud}.toString();
+    site->addresses = std::make_shared<NobodyAnswers>();
     site->contract = TalosContract::find(castle.versions.contract).value();
     site->filesFolder = m_folder.filePath(u"infrastructure"_s);
     site->castleFile = castleFile;
@@ -130,10 +138,14 @@ std::shared_ptr<Site> Stage::open()
     site->clock = isHasty ? std::make_shared<HastyClock>(universe.scheduler)
                           : std::make_shared<VirtualClock>(universe.scheduler);
     site->time = [clock = site->clock] { return clock->now(); };
-    site->keys = m_keys;
-    site->dnsToken = m_keys->entries.value(
-        castle.components.certManager.value_or(CertManager()).dnsCredentials,
-        Secret("(rehearsal)"));
+    site->keys = keys;
+    static const AgeIdentity clusterIdentity = AgeIdentity::create().value();
+    useStandIns(*site,
+        AgeIdentity::parseFile(keys->entries.value(kOperatorIdentityName, operatorIdentity()))
+            .value(),
+        clusterIdentity);
+    site->dnsToken = keys->entries.value(
+        castle.components.certManager.value_or(CertManager()).dnsCredentials, site->dnsToken);
     const auto wire = std::make_shared<GuestWire>(
         GuestWire {universe.scheduler, universe.guests, passes, tells});
     site->network = std::make_shared<GuestNetwork>(wire);
@@ -151,6 +163,7 @@ std::shared_ptr<Site> Stage::open()
         std::make_shared<const DirectAddressMap>());
     if (const auto &kept = castle.gitops.infrastructure) {
         (void)universe.git.addRepository(kept->remote);
+        site->infrastructureName = kept->remote;
         site->infrastructure = WorkTree {site->filesFolder,
             {labRepositoryPath(m_folder.filePath(u"git"_s), kept->remote), kept->branch, {}}};
     }

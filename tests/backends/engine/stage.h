@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/engine.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/workflow/deployworkflow.h"
 #include "backends/lab/shell/universe.h"
 #include "tests/support/labtransport.h"
 #include "tests/support/memorykeystore.h"
@@ -19,6 +19,7 @@ struct StageOutcome
 {
     Plan plan;
     RunOutcome run;
+    QString objection; ///< of the verification after a complete run; empty = none
     QStringList words; ///< what each step came to, in the order of their ends
     QHash<StepId, std::chrono::milliseconds> times; ///< of each step
     std::chrono::milliseconds took {0};
@@ -49,6 +50,7 @@ public:
     /// The folder of the journal; another one is another computer's, on which the same castle lies.
     QString journal = QStringLiteral("journal");
     bool allowsDataLoss = false; ///< as --allow-data-loss
+    bool isWithoutData = false; ///< as --without-data
     /// Sees each plan of run() before it is carried out; may be none.
     std::function<void(const Plan &)> confirmed;
     QString castleFile; ///< its name in Site::filesFolder; empty = none, as in a rehearsal
@@ -60,12 +62,15 @@ public:
     std::function<void(const QString &)> arrived;
     /// Whether this computer reaches an Image Factory, or releases of Flux; may be none.
     std::function<bool(const QUrl &)> reaches;
+    /// What the user has stored. The site adds placeholders for missing credentials, as in the lab.
+    std::shared_ptr<MemoryKeyStore> keys = std::make_shared<MemoryKeyStore>();
+
     /// The steps that run() has started and not yet ended.
     QMap<StepId, StepKind> runningSteps;
 
     /// The application, newly started: knows what lies in the folder and nothing else.
     [[nodiscard]] std::shared_ptr<Site> open();
-    /// Plans and runs, by an application that was started for it. Nothing = it waits for ever.
+    /// Performs the deploy workflow in a newly started application. Nothing = it waits for ever.
     [[nodiscard]] std::optional<Result<StageOutcome>> run(
         Plan::Purpose purpose, std::stop_token stop = {});
     /// What would be done now.
@@ -83,9 +88,6 @@ public:
 protected:
     /// Gives the site its providers, whose calls pass where those of the wire do.
     virtual void connect(const std::shared_ptr<Site> &site, GuestWire &wire) = 0;
-
-private:
-    std::shared_ptr<MemoryKeyStore> m_keys = std::make_shared<MemoryKeyStore>();
 };
 
 } // namespace castello::test

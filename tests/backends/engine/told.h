@@ -25,7 +25,7 @@ namespace castello::test {
     QStringList told;
     for (const auto &[id, error] : outcome->run.rootFailures) {
         const Diagnosis likely = diagnose(*outcome->plan.findStep(id), error).value_or(Diagnosis());
-        told << id << error.toString() << likely.cause << likely.remedy;
+        told << id << error.toString() << likely.cause << likely.remedy.toString();
     }
     return told.join(u'\n');
 }
@@ -54,7 +54,7 @@ namespace castello::test {
 
 [[nodiscard]] inline QString notesOf(const Plan &plan)
 {
-    return plan.notes.join(u'\n');
+    return plan.noteTexts().join(u'\n');
 }
 
 [[nodiscard]] inline QString everythingSaid(const StageOutcome &outcome)

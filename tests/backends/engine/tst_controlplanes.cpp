@@ -4,10 +4,10 @@
 // A change that breaks the API server reaches one control plane at most, and can be undone.
 // The faults were seen on Talos v1.13.9.
 
-#include "backends/engine/etcd/recovery.h"
 #include "backends/engine/health/logreader.h"
-#include "backends/engine/health/operations.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/operations.h"
+#include "backends/engine/operations/recovery.h"
 #include "backends/engine/upkeep/upkeep.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/backends/engine/moment.h"

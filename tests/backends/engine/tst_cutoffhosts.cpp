@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A host no longer answers the Proxmox cluster, and its machines run on.
 #include "backends/engine/machines/cutoffhosts.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
 #include "backends/lab/core/operations/outage.h"
 #include "model/plan/planner.h"
 #include "tests/backends/engine/castlestage.h"
@@ -110,7 +110,8 @@ void TestCutOffHosts::whatRunsOnIsNotTakenForGone()
     const auto plan = planDeploy(m_stage->castle, seen);
     QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));
     QVERIFY(plan->isEmpty());
-    QVERIFY(plan->notes.join(u'\n').contains(u"worker-2 runs, but its host pve2 is cut off"_s));
+    QVERIFY(
+        plan->noteTexts().join(u'\n').contains(u"worker-2 runs, but its host pve2 is cut off"_s));
 }
 
 /// Of three members one is out of sight: a second one must not go.
@@ -130,7 +131,7 @@ void TestCutOffHosts::aDestroyLeavesThemAndSaysSo()
     lab::cutOffHost(world(), u"pve2"_s, 0s);
     const auto destroyed = m_stage->run(Plan::Purpose::Destroy);
     QVERIFY(destroyed && *destroyed);
-    const QString notes = (*destroyed)->plan.notes.join(u'\n');
+    const QString notes = (*destroyed)->plan.noteTexts().join(u'\n');
     QCOMPARE(world().vms.size(), 2U);
     for (const auto &[vmid, vm] : world().vms) {
         QVERIFY(vm.isRunning && vm.host == u"pve2");

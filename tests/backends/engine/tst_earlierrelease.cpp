@@ -175,12 +175,13 @@ void TestEarlierRelease::filesThatChangeHaveTheirReason()
         u"infra-longhorn"_s};
     stage.universe.guests.machines().begin()->second->disk().cluster->objects.patch(
         part, QJsonObject {{u"spec"_s, QJsonObject {{u"prune"_s, true}}}}); // as that one had it
-    QCOMPARE((*stage.plan(Plan::Purpose::Deploy))->plan.notes, QStringList()); // nothing changes
+    QCOMPARE(
+        (*stage.plan(Plan::Purpose::Deploy))->plan.noteTexts(), QStringList()); // nothing changes
     stage.castle.components.longhorn->replicas = 1;
     const auto planned = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(planned && *planned);
-    QVERIFY2((*planned)->plan.notes.join(u'\n').contains("only a plan removes them"_L1),
-        qPrintable((*planned)->plan.notes.join(u'\n')));
+    QVERIFY2((*planned)->plan.noteTexts().join(u'\n').contains("only a plan removes them"_L1),
+        qPrintable((*planned)->plan.noteTexts().join(u'\n')));
 }
 
 void TestEarlierRelease::machinesTakeItWithoutARestart_data()
@@ -216,9 +217,9 @@ void TestEarlierRelease::machinesTakeItWithoutARestart()
     }
     QCOMPARE(steps.join(u' '),
         u"update-config/worker-1 await-ready/worker-1 update-config/worker-2 await-ready/worker-2"_s);
-    QCOMPARE((*renewed)->plan.notes.size(), 1);
-    QVERIFY2((*renewed)->plan.notes.first().contains("nothing restarts"_L1),
-        qPrintable((*renewed)->plan.notes.first()));
+    QCOMPARE((*renewed)->plan.noteTexts().size(), 1);
+    QVERIFY2((*renewed)->plan.noteTexts().first().contains("nothing restarts"_L1),
+        qPrintable((*renewed)->plan.noteTexts().first()));
     QVERIFY((*stage.plan(Plan::Purpose::Deploy))->plan.isEmpty());
 }
 

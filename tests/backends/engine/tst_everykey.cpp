@@ -109,7 +109,9 @@ struct Deployed
         }
         stage.castle = *changed.castle();
         const auto site = stage.open();
-        site->isLab = !edits.contains(u"secrets.operators"); // a rehearsal has its own operator
+        if (edits.contains(u"secrets.operators")) { // the stage has its own operator
+            site->operators = stage.castle.secrets.operators;
+        }
         const auto planned = finish(stage, observeAndPlan(site, Plan::Purpose::Deploy, {}));
         if (!planned) {
             return {u"refusal"_s, planned.error().message};
@@ -117,8 +119,8 @@ struct Deployed
         if (planned->plan.hasChanges()) {
             return {u"step"_s, planned->plan.steps.first().id};
         }
-        QStringList notes = planned->plan.notes;
-        notes.removeIf([this](const QString &note) { return before.notes.contains(note); });
+        QStringList notes = planned->plan.noteTexts();
+        notes.removeIf([this](const QString &note) { return before.noteTexts().contains(note); });
         return {notes.isEmpty() ? u"nothing"_s : u"note"_s, notes.join(u'\n')};
     }
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/folders.h"
-#include "backends/engine/keystores.h"
+#include "backends/engine/core/keystores.h"
+#include "backends/opening/target.h"
 
 #include <QDir>
 #include <QTest>

@@ -168,6 +168,9 @@ bool TestKillPoints::live(Blow blow, bool isUnderHa, int nth, std::optional<Step
                                         : u"it waits for ever"_s);
             return hasCome;
         }
+        if (!(*again)->objection.isEmpty()) {
+            m_troubles << what + u"the verification failed: "_s + (*again)->objection;
+        }
         if (isUnderHa) {
             giveToHa(stage.universe); // and see what it still has in mind
         }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/executor.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/workflow/executor.h"
 #include "backends/lab/core/faults/faultreader.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"

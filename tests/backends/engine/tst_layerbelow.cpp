@@ -103,7 +103,7 @@ private Q_SLOTS:
         stage.universe.scheduler.advance(2s);
         const Plan plan = planOf(stage);
         QVERIFY(!plan.hasChanges());
-        CASTELLO_SAYS(plan.notes.join(u'\n'), u"not Ready at this moment: controlplane-1");
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"not Ready at this moment: controlplane-1");
         QCOMPARE(deployFailure(stage), QString());
         QVERIFY(planOf(stage).isEmpty());
     }
@@ -112,7 +112,7 @@ private Q_SLOTS:
     {
         CastleStage stage(smallCastle());
         stage.castle.cluster.cni = Cni::None;
-        CASTELLO_SAYS(planOf(stage).notes.join(u'\n'), u"cni: cilium");
+        CASTELLO_SAYS(planOf(stage).noteTexts().join(u'\n'), u"cni: cilium");
         const QString told = deployFailure(stage);
         QVERIFY2(told.count(u"needs a pod network") == 2, qPrintable(told));
     }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // Two computers with the same castle.
-#include "backends/engine/lease.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/core/lease.h"
+#include "backends/engine/observation/observer.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/virtualclock.h"
@@ -86,7 +86,7 @@ void TestLease::holdsOthersOffUntilTheRunIsOver()
     const QStringList left = m_stage->state();
     const auto planned = m_stage->plan(Plan::Purpose::Deploy);
     const QString name = QSysInfo::machineHostName();
-    QVERIFY(planned && *planned && (*planned)->plan.notes.filter(name).size() == 1);
+    QVERIFY(planned && *planned && (*planned)->plan.noteTexts().filter(name).size() == 1);
     const auto refused = m_stage->run(Plan::Purpose::Deploy);
     QVERIFY(refused && !*refused);
     QCOMPARE(refused->error().code, ErrorCode::Conflict);

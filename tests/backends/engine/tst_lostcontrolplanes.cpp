@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Control planes are lost for good. What is left of etcd is never pushed aside by a new, empty one,
 // and a member that is dead does not stay to weigh on the others.
-#include "backends/engine/etcd/recovery.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/recovery.h"
 #include "backends/lab/core/operations/outage.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
@@ -40,7 +40,7 @@ QString wordsOf(const std::optional<Result<StageOutcome>> &outcome)
     if (!outcome || !*outcome) {
         return outcome ? outcome->error().toString() : u"waits for ever"_s;
     }
-    return ((*outcome)->plan.notes + (*outcome)->words).join(u'\n');
+    return ((*outcome)->plan.noteTexts() + (*outcome)->words).join(u'\n');
 }
 
 QStringList etcdMembers(CastleStage &stage, int vmid)
@@ -64,6 +64,7 @@ private Q_SLOTS:
     void norWhereTheDeployIsKilled();
     void itGoesOnWhenTheOthersComeBack();
     void aClusterWithoutControlPlanesComesBackFromItsSnapshot();
+    void aMajorityThatReturnsDuringTheQuestionIsNotWiped();
     void whoWasAwayDuringARecoveryCanBeTakenOut();
     void aDeadMemberIsTakenOut();
 };
@@ -142,6 +143,27 @@ void TestLostControlPlanes::aClusterWithoutControlPlanesComesBackFromItsSnapshot
     QVERIFY(recovered && *recovered);
     const auto outcome = stage.run(Plan::Purpose::Deploy);
     QVERIFY2(isComplete(outcome), qPrintable(wordsOf(outcome)));
+}
+
+void TestLostControlPlanes::aMajorityThatReturnsDuringTheQuestionIsNotWiped()
+{
+    CastleStage stage(threeHosts(0));
+    QVERIFY(isComplete(stage.run(Plan::Purpose::Deploy)));
+    lab::loseHost(stage.universe.world, u"pve2"_s, 2h);
+    lab::loseHost(stage.universe.world, u"pve3"_s, 2h);
+    stage.universe.scheduler.advance(1min);
+    RecoveryWorkflow recovery(stage.open(), {});
+    bool wasAsked = false;
+    const WorkflowView view {.confirm = [&] {
+        wasAsked = true;
+        stage.universe.scheduler.advance(3h);
+        return Result<void>();
+    }};
+    const auto end = runInVirtualTime(stage.universe.scheduler, recovery.perform(view, {})).value();
+    QVERIFY(wasAsked && !end);
+    QVERIFY2(
+        end.error().message.contains(u"etcd has its majority"), qPrintable(end.error().message));
+    QCOMPARE(stage.universe.guests.bootstrapCount(), 1);
 }
 
 /// Two of three come back with an etcd of their own, and a majority of it.

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/steps/machineidentity.h"
+#include "backends/engine/machines/machineidentity.h"
 #include "tests/support/castlebuilder.h"
 
 #include <QTest>

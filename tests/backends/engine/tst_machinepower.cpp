@@ -79,7 +79,8 @@ void TestMachinePower::restartsOneAfterTheOtherUnderHa()
     m_stage->castle.groups.first().memory = Mebibytes::fromGibibytes(6);
     int fewest = 3;
     QCOMPARE(
-        m_stage->plan(Plan::Purpose::Deploy).value()->plan.notes.filter(u"under HA").size(), 1);
+        m_stage->plan(Plan::Purpose::Deploy).value()->plan.noteTexts().filter(u"under HA").size(),
+        1);
     m_stage->arrived = [&](const QString &) { fewest = std::min(fewest, runningMachines()); };
     const QString words = run(Plan::Purpose::Deploy);
     m_stage->arrived = {};

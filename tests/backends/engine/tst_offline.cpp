@@ -131,8 +131,8 @@ private Q_SLOTS:
             takeAway(stage.castle);
             return deployFailure(stage);
         };
-        CASTELLO_SAYS(
-            without([](Castle &it) { it.sources.imageFactory.clear(); }), u"ensure-image");
+        CASTELLO_SAYS(without([](Castle &it) { it.sources.imageFactory.clear(); }),
+            u"the Image Factory could not be asked");
         CASTELLO_SAYS(without([](Castle &it) { it.sources.fluxReleases.clear(); }), u"github.com");
         CASTELLO_SAYS(
             without([](Castle &it) { it.cluster.registryMirrors.clear(); }), u"connection refused");

@@ -3,7 +3,7 @@
 //
 // What a user does to the VMs of a deployed castle. The faults were seen on Proxmox VE 9.2.11.
 
-#include "backends/engine/verify.h"
+#include "backends/engine/workflow/verify.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/support/says.h"
@@ -70,7 +70,9 @@ private Q_SLOTS:
         CASTELLO_SAYS(workerVm(stage).config[u"efidisk0"_s], u".qcow2"); // for snapshots
         CASTELLO_SAYS(workerVm(stage).config[u"scsi1"_s], u".qcow2");
         const Plan done = stage.run(Plan::Purpose::Destroy).value().value().plan;
-        QCOMPARE(finish(stage, verifyRun(stage.open(), done, {})).value().leftovers, QStringList());
+        QCOMPARE(
+            finish(stage, verifyRun(stage.plan(done.purpose)->value(), done, {})).value().leftovers,
+            QStringList());
     }
 
     void aProtectedVmStopsADestroyBeforeAnythingIsStopped()

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A castle that stands: what somebody changes by hand is named by the next look, and as long as
 // nobody does there is nothing to say, however often one looks.
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
 #include "backends/lab/core/operations/vmconfig.h"
 #include "model/plan/drift.h"
 #include "model/plan/providerplanner.h"
@@ -26,7 +26,7 @@ constexpr int kLooks = 1'000;
 /// Everything that a plan tells a person.
 QString wordsOf(const Plan &plan)
 {
-    QStringList words = plan.notes;
+    QStringList words = plan.noteTexts();
     for (const MachineChange &machine : plan.machines) {
         for (const AttributeChange &change : machine.attributes) {
             words << u"%1 %2: %3 → %4"_s.arg(

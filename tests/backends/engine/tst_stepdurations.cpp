@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/stepdurations.h"
+#include "backends/engine/workflow/stepdurations.h"
 
 #include <QTest>
 

@@ -116,7 +116,7 @@ private Q_SLOTS:
         stage.castle.groups[1].dataDisks.first() = Mebibytes::fromGibibytes(50);
         const Plan plan = planOf(stage);
         QVERIFY(plan.isEmpty());
-        CASTELLO_SAYS(plan.notes.join(u'\n'), u"100");
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"100");
     }
 
     void longhornIsNotIsolated()

@@ -146,7 +146,7 @@ private Q_SLOTS:
         stage.castle = withVersions(stage.castle, u"v1.14.0"_s, u"v1.37.0"_s);
         const Plan plan = planOf(stage);
         QCOMPARE(plan.summary(), (PlanSummary {0, 6, 0}));
-        CASTELLO_SAYS(plan.notes.join(u'\n'),
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'),
             u"Talos v1.12.11 → Talos v1.13.9 → Talos v1.14.0 → Kubernetes v1.34.1 →");
         QCOMPARE(deployFailure(stage), QString());
         qInfo("the blog missed %d of %d looks, one a second", witness.misses, witness.seconds);
@@ -369,7 +369,8 @@ private Q_SLOTS:
         QCOMPARE(deployFailure(stage), QString());
         const Plan plan = planOf(stage);
         QVERIFY(plan.isEmpty());
-        CASTELLO_SAYS(plan.notes.join(u'\n'), u"controlplane-1 may have Talos v1.14.0 installed");
+        CASTELLO_SAYS(
+            plan.noteTexts().join(u'\n'), u"controlplane-1 may have Talos v1.14.0 installed");
         const int boots = stage.universe.guests.machine(400)->boot();
         stage.castle.versions.talos = u"v1.14.0"_s;
         QCOMPARE(deployFailure(stage), QString());
@@ -482,8 +483,8 @@ private Q_SLOTS:
                     {u"controlplane-2"_s, u"kube-apiserver"_s, u"CrashLoopBackOff"_s});
             }
         };
-        CASTELLO_SAYS(
-            deployFailure(stage), u"in vain for kube-apiserver to be ready in version v1.34.1");
+        CASTELLO_SAYS(deployFailure(stage),
+            u"timed out waiting for kube-apiserver to be ready in version v1.34.1");
         QVERIFY(
             stage.universe.guests.machine(402)->disk().config->images[u"kube-apiserver"_s].endsWith(
                 u"33.6"));
@@ -546,7 +547,7 @@ private Q_SLOTS:
         }
         stage.castle.versions.kubernetes = u"v1.34.1"_s;
         CASTELLO_SAYS(
-            planOf(stage).notes.join(u'\n'), u"no-root: Kubernetes 1.34 no longer serves");
+            planOf(stage).noteTexts().join(u'\n'), u"no-root: Kubernetes 1.34 no longer serves");
         Person(stage.open()->workloads->remote.url)
             .change({{u"apps/base/policy.yaml"_s,
                 u"---\napiVersion: %1/v1beta1\nkind: %2\n"_s.arg(group, kind).toUtf8()}});

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is due again and again: etcd snapshots, and the certificates of exported configs.
 #include "backends/engine/etcd/etcdbackups.h"
-#include "backends/engine/files/generate.h"
-#include "backends/engine/files/sitesecrets.h"
-#include "backends/engine/upkeep/exports.h"
+#include "backends/engine/export/generate.h"
+#include "backends/engine/secrets/exports.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/engine/upkeep/publishedversions.h"
 #include "backends/engine/upkeep/upkeep.h"
 #include "backends/secrets/pki/pki.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A request for a host goes to the ingress, wherever its name leads, and TLS is checked as a
 // browser does.
-#include "backends/engine/machines/machinenetwork.h"
+#include "backends/engine/core/machinenetwork.h"
 #include "tests/support/await.h"
 #include "tests/support/scriptedserver.h"
 

@@ -149,7 +149,8 @@ void TestKeptLogins::aCastleOfSomebodyElseGetsNothing()
     proxmoxOf(castle.providers[u"home"_s]).url = u"https://127.0.0.1:%1"_s.arg(theirs.serverPort());
     const ProviderLogins person(
         [](QString, QString, std::stop_token) -> Async<Secret> { co_return Secret(); });
-    const auto site = await(openRealSite(castle, {}, m_keys, person, {}));
+    const auto site = await(
+        openSite({.castle = castle, .keys = m_keys, .logins = person}, Reach::Providers, {}));
     QCOMPARE(codeOf(site), ErrorCode::Conflict);
     QVERIFY(!theirs.hasPendingConnections());
 }
@@ -163,7 +164,7 @@ void TestKeptLogins::aLookThatNobodyWantedIsNoFirstUse()
     castle.id = QUuid::createUuid();
     proxmoxOf(castle.providers[u"home"_s]).credentials = u"proxmox"_s;
     proxmoxOf(castle.providers[u"home"_s]).url = u"https://127.0.0.1:%1"_s.arg(theirs.serverPort());
-    const auto site = await(openRealSite(castle, {}, m_keys, ProviderLogins(), {}));
+    const auto site = await(openSite({.castle = castle, .keys = m_keys}, Reach::Providers, {}));
     QCOMPARE(codeOf(site), ErrorCode::PermissionDenied);
     QVERIFY(!theirs.hasPendingConnections());
     QCOMPARE(login(*m_keys, u"proxmox"_s).servers, QStringList());

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Restored volumes come to their claims by Kubernetes' own controllers, and the taint frees the
 // pods of a dead machine.
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/engine/volumes/claims.h"
 #include "backends/kubernetes/outofservice.h"
 #include "tests/conformance/kubernetes/realcontrolplane.h"

@@ -115,7 +115,7 @@ private Q_SLOTS:
                 && m_events.contains(u"FailedScheduling"_s),
             kPatience);
         CASTELLO_SAYS(healthNamed(u"root"_s).diagnosis.cause, u"Pod Security");
-        CASTELLO_SAYS(healthNamed(u"homeless"_s).diagnosis.remedy, u"add a worker");
+        CASTELLO_SAYS(healthNamed(u"homeless"_s).diagnosis.remedy.toString(), u"add a worker");
         const CastleEvent event
             = m_events[u"FailedScheduling"_s]; // written by the newer events API
         QVERIFY(event.isWarning && event.subject.startsWith(u"pod/web/homeless-"));

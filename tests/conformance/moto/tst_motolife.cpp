@@ -64,10 +64,10 @@ private:
 class MotoStage : public Stage
 {
 public:
-    MotoStage(const MotoServer &moto, aws::AccessKeys keys)
+    MotoStage(const MotoServer &moto, aws::AccessKeys account)
         : Stage(CastleBuilder().withCloud().castle())
         , m_moto(moto)
-        , m_keys(std::move(keys))
+        , m_keys(std::move(account))
     {
         cloud = u"cloud"_s;
     }

@@ -3,11 +3,11 @@
 // The API server of Kubernetes and Flux's own controllers, without any machine: they read what we
 // generate from a repository that we filled, with the keys that we planted, and answer our client.
 #include "backends/async/deadline.h"
+#include "backends/engine/core/site.h"
 #include "backends/engine/flux/fluxcomparison.h"
-#include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/flux/fluxrequests.h"
 #include "backends/engine/flux/fluxstate.h"
-#include "backends/engine/site.h"
-#include "backends/engine/steps/fluxrequests.h"
+#include "backends/engine/secrets/fluxkeys.h"
 #include "backends/git/gitupdate.h"
 #include "backends/secrets/age/agekeys.h"
 #include "backends/secrets/pki/pki.h"
@@ -224,7 +224,7 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
     const auto site = std::make_shared<Site>();
     site->castle = CastleBuilder().allComponents().castle();
     site->castle.gitops.workloads->remote = m_git.url();
-    site->castle.secrets.operators = {identity.recipient().toString()};
+    site->operators = site->castle.secrets.operators = {identity.recipient().toString()};
     site->castle.secrets.cluster.clear();
     for (const QString &chart : chartsOf(site->castle).keys()) { // nothing asks the internet
         site->castle.sources.charts.insert(chart, u"https://"_s + local(freePort()));

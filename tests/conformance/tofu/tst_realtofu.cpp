@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/files/filewriter.h"
+#include "backends/engine/core/filewriter.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "model/generate/talos/machineconfig.h"
 #include "model/generate/tofu/hclwriter.h"

@@ -206,7 +206,7 @@ private Q_SLOTS:
         QFETCH(const QString, says);
         CASTELLO_SAYS(explanationOf(worst).join(u'\n'), says);
         QCOMPARE(worst.needsAttention(),
-            !worst.consequence.isEmpty() && !worst.diagnosis.remedy.isEmpty());
+            !worst.consequence.isEmpty() && !worst.diagnosis.remedy.toString().isEmpty());
     }
 
     void offersTheLogOfTheContainerThatFails()

@@ -196,7 +196,7 @@ void TestImportCastle::takesOurOwnConfigsBack()
     QCOMPARE(lan.gateway, original.networks.first().gateway);
     QCOMPARE(lan.dns, original.networks.first().dns);
     QCOMPARE(lan.ntp, original.networks.first().ntp);
-    QCOMPARE(read.left.filter(u"castello secrets import"_s), read.left);
+    QCOMPARE(read.left.filter(u"secrets import"_s), read.left);
     QVERIFY(!read.left.isEmpty());
 }
 

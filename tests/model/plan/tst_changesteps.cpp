@@ -109,13 +109,13 @@ void TestChangeSteps::oneAfterTheOther()
             u"cordon-and-drain/worker-1"_s,
             u"uncordon/worker-2"_s,
             u"shut-down-vm/worker-3"_s}));
-    QVERIFY(plan.notes.isEmpty());
+    QVERIFY(plan.noteTexts().isEmpty());
     Castle small = makeCastle(1, 0);
     const ObservedWorld alone = healthyWorld(small);
     small.groups.first().cores = 4;
     const Plan outage = deploy(small, alone);
     QVERIFY(!outage.findStep(u"cordon-and-drain/controlplane-1"_s)); // its pods have nowhere to go
-    QVERIFY(outage.notes.join(u'\n').contains(u"controlplane-1"_s));
+    QVERIFY(outage.noteTexts().join(u'\n').contains(u"controlplane-1"_s));
 }
 
 /// A run was broken off while the other worker restarted.
@@ -274,7 +274,7 @@ void TestChangeSteps::whatAConfigCannotChangeIsSaid()
     ObservedMachine &seen = world.machines[machineNamed(castle, u"worker-1"_s).id];
     seen.talosVersion = u"v1.13.10"_s;
     seen.kubernetesVersion = castle.versions.kubernetes;
-    QVERIFY(deploy(castle, world).notes.join(u'\n').contains(u"talosctl upgrade --nodes"_s));
+    QVERIFY(deploy(castle, world).noteTexts().join(u'\n').contains(u"talosctl upgrade --nodes"_s));
     seen.missingExtensions = {u"siderolabs/iscsi-tools"_s};
     QVERIFY(planDeploy(castle, world).error().message.contains(u"iscsi-tools"_s));
     seen.missingExtensions.clear();
@@ -289,7 +289,7 @@ void TestChangeSteps::aRenamedGroupKeepsItsMachines()
     renamed.groups.last().key = u"agent"_s; // its id stays
     const Plan plan = deploy(renamed, healthyWorld(makeCastle()));
     QVERIFY(plan.isEmpty());
-    QVERIFY(plan.notes.join(u'\n').contains(u"worker-1, worker-2, worker-3"_s));
+    QVERIFY(plan.noteTexts().join(u'\n').contains(u"worker-1, worker-2, worker-3"_s));
     renamed.groups.last().count = 4;
     QCOMPARE(deploy(renamed, healthyWorld(makeCastle())).machines.at(6).name, u"agent-4"_s);
     Group successor = makeCastle().groups.last();
@@ -305,7 +305,7 @@ void TestChangeSteps::aDiskMadeByHandStays()
     vmNamed(world, u"worker-1"_s).disks.insert(u"scsi4"_s, Mebibytes::fromGibibytes(7));
     const Plan plan = deploy(makeCastle(), world);
     QVERIFY(plan.isEmpty());
-    QVERIFY(plan.notes.join(u'\n').contains(u"scsi4"_s));
+    QVERIFY(plan.noteTexts().join(u'\n').contains(u"scsi4"_s));
 }
 
 void TestChangeSteps::whatDiskIsMeantMustBeClear()

@@ -97,7 +97,7 @@ void TestDiagnosis::namesTheCause()
     const auto diagnosis = diagnose(step, {code, u"given up"_s, detail, {}});
     QVERIFY(diagnosis.has_value());
     QVERIFY2(diagnosis->cause.contains(cause), qPrintable(diagnosis->cause));
-    QVERIFY(!diagnosis->remedy.isEmpty());
+    QVERIFY(!diagnosis->remedy.toString().isEmpty());
 }
 
 void TestDiagnosis::addsNothingToWhatSaysWhatToDo()

@@ -46,7 +46,7 @@ void TestEtcdMembers::aDeadMemberLeavesBeforeALivingOne()
     QVERIFY2(plan, qPrintable(plan ? QString() : plan.error().toString()));
     QVERIFY(plan->findStep(u"leave-etcd/controlplane-2"_s));
     QVERIFY(comesAfter(*plan, u"leave-etcd/controlplane-3"_s, u"leave-etcd/controlplane-2"_s));
-    QVERIFY(!plan->notes.filter(u"controlplane-2"_s).isEmpty());
+    QVERIFY(!plan->noteTexts().filter(u"controlplane-2"_s).isEmpty());
 }
 
 void TestEtcdMembers::etcdIsKeptBeforeAMemberLeaves()
@@ -82,9 +82,11 @@ void TestEtcdMembers::whoHasDataLeadsAndIsNamed()
     world.machines[test::machineNamed(castle, u"controlplane-2"_s).id].hasEtcdData = true;
     const auto starting = planDeploy(castle, world);
     QVERIFY(starting->findStep(u"bootstrap/controlplane-2"_s));
-    QVERIFY(starting->notes.filter(u"castello recover"_s).isEmpty()); // the third may be on its way
+    QVERIFY(starting->noteTexts()
+            .filter(u"castello recover"_s)
+            .isEmpty()); // the third may be on its way
     removeMachine(world, castle, u"controlplane-3"_s);
-    QCOMPARE(planDeploy(castle, world)->notes.filter(u"castello recover"_s).size(), 1);
+    QCOMPARE(planDeploy(castle, world)->noteTexts().filter(u"castello recover"_s).size(), 1);
 }
 
 void TestEtcdMembers::whoMayHaveDataComesBeforeWhoHasNone()

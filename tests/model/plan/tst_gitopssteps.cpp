@@ -56,7 +56,7 @@ Castle castleWithStorage()
 bool hasNote(const Plan &plan, const QString &words)
 {
     return std::ranges::any_of(
-        plan.notes, [&words](const QString &note) { return note.contains(words); });
+        plan.noteTexts(), [&words](const QString &note) { return note.contains(words); });
 }
 
 QStringList fluxSteps(const Plan &plan)
@@ -123,7 +123,7 @@ void TestGitOpsSteps::whatCannotBeReadIsSaid()
     world.gitOps->trouble = u"the repository is away"_s;
     const Plan plan = deploy(castle, world);
     QVERIFY(plan.isEmpty());
-    QCOMPARE(plan.notes, QStringList {u"the repository is away"_s});
+    QCOMPARE(plan.noteTexts(), QStringList {u"the repository is away"_s});
 }
 
 void TestGitOpsSteps::everyChangeIsKept()
@@ -176,7 +176,7 @@ void TestGitOpsSteps::longhornStaysWhileGitIsUnknown()
     world.gitOps->trouble = u"the repository is away"_s;
     const Plan plan = deploy(castle, world);
     QVERIFY(plan.isEmpty());
-    QCOMPARE(plan.notes, QStringList {u"the repository is away"_s});
+    QCOMPARE(plan.noteTexts(), QStringList {u"the repository is away"_s});
 }
 
 void TestGitOpsSteps::partsTakenOutAreNamed()
@@ -196,7 +196,7 @@ void TestGitOpsSteps::partsTakenOutAreNamed()
     world = healthyWorld(castle);
     world.gitOps = settled();
     world.gitOps->kustomizations.append({u"infra-longhorn"_s, true, {}});
-    QCOMPARE(deploy(castle, world).notes, QStringList());
+    QCOMPARE(deploy(castle, world).noteTexts(), QStringList());
 }
 
 void TestGitOpsSteps::aNewReleaseSaysWhatItChanges()
@@ -210,7 +210,7 @@ void TestGitOpsSteps::aNewReleaseSaysWhatItChanges()
     machine.config = ObservedMachine::Config::Outdated;
     machine.changedSettings = {u"nodeLabels"_s, u"node.longhorn.io/create-default-disk"_s};
     const Plan plan = deploy(castle, world);
-    QCOMPARE(plan.notes.size(), 2);
+    QCOMPARE(plan.noteTexts().size(), 2);
     QVERIFY(hasNote(plan, u"only a plan removes them"_s));
     QVERIFY(hasNote(plan, u"get the label node.longhorn.io/create-default-disk"_s));
     const auto restarts = [](const Step &step) {
@@ -241,7 +241,7 @@ void TestGitOpsSteps::secretsFollowTheOperators()
     const Plan plan = deploy(castle, world);
     QCOMPARE(plan.steps.size(), 1);
     QVERIFY(plan.steps.first().kind == StepKind::EnsureSecrets);
-    QCOMPARE(plan.notes.size(), 1);
+    QCOMPARE(plan.noteTexts().size(), 1);
 }
 
 void TestGitOpsSteps::certificatesAreKeptFirst()
@@ -333,7 +333,7 @@ void TestGitOpsSteps::encryptionStays()
     const Result<Plan> plan = planDeploy(castle, world);
     QCOMPARE(!plan.has_value(), isRefused);
     QVERIFY(plan || plan.error().message.contains(u"cluster.diskEncryption"));
-    QCOMPARE(plan && plan->notes.join(u'\n').contains(u"kms.lan:4050"_s),
+    QCOMPARE(plan && plan->noteTexts().join(u'\n').contains(u"kms.lan:4050"_s),
         !isRefused && settings.contains("endpoint"_L1));
 }
 

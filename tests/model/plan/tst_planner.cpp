@@ -124,7 +124,7 @@ void TestPlanner::healthyWorldNeedsNothing()
     QVERIFY(plan.isEmpty());
     QCOMPARE(plan.summary(), PlanSummary {});
     QCOMPARE(plan.machines.size(), 6);
-    QVERIFY(plan.notes.isEmpty());
+    QVERIFY(plan.noteTexts().isEmpty());
 }
 
 void TestPlanner::anIsoIsTakenOutOnceTalosIsInstalled()
@@ -178,7 +178,7 @@ void TestPlanner::unreachableWorkerGoesUndrained()
         = ObservedMachine::Stage::Unreachable;
     const Plan plan = deploy(makeCastle(3, 3), world);
     QCOMPARE(plan.steps.first().id, u"delete-kubernetes-node/worker-4"_s);
-    QCOMPARE(plan.notes.size(), 1);
+    QCOMPARE(plan.noteTexts().size(), 1);
 }
 
 void TestPlanner::controlPlanesGoOneByOne()
@@ -239,7 +239,7 @@ void TestPlanner::foreignVmIsSteppedAround()
     const Plan plan = deploy(makeCastle(), world);
     QCOMPARE(plan.findStep(u"create-vm/worker-1"_s)->vm, u"423"_s);
     QCOMPARE(plan.findStep(u"create-vm/worker-2"_s)->vm, u"421"_s);
-    QVERIFY(plan.notes.join(u'\n').contains(u"420"_s));
+    QVERIFY(plan.noteTexts().join(u'\n').contains(u"420"_s));
     QVERIFY(planDestroy(makeCastle(), world)->isEmpty());
 }
 
@@ -266,7 +266,7 @@ void TestPlanner::disputedMachineStopsTheDeploy()
     QCOMPARE(planDeploy(makeCastle(), world).error().code, ErrorCode::Conflict);
     const auto plan = planDestroy(makeCastle(), world);
     QCOMPARE(plan->summary().destroy, 5);
-    QCOMPARE(plan->notes.size(), 2);
+    QCOMPARE(plan->noteTexts().size(), 2);
 }
 
 void TestPlanner::whatCannotBeReadIsNotAbsent()
@@ -294,7 +294,8 @@ void TestPlanner::whatCannotBeReadIsNotAbsent()
     QVERIFY2(refused.error().message.contains(u"worker-3"_s), qPrintable(refused.error().message));
     const Plan rest = planDestroy(castle, world).value();
     QCOMPARE(rest.summary().destroy, 5);
-    QVERIFY2(rest.notes.join(u'\n').contains(u"no answer"_s), qPrintable(rest.notes.join(u'\n')));
+    QVERIFY2(rest.noteTexts().join(u'\n').contains(u"no answer"_s),
+        qPrintable(rest.noteTexts().join(u'\n')));
 
     world.vms.removeIf([](const ObservedVm &vm) { return vm.trouble.isEmpty(); });
     QCOMPARE(planDestroy(castle, world).error().code, ErrorCode::Unreachable); // not “all gone”

@@ -48,7 +48,7 @@ private Q_SLOTS:
         const Castle castle = castleOf(u"v1.14.0"_s, u"v1.32.4"_s);
         const Plan plan = planDeploy(castle, worldOf(castle, u"v1.12.11"_s, u"v1.31.2"_s)).value();
         CASTELLO_SAYS(
-            plan.notes.join(u'\n'), u"Talos v1.13.9 → Kubernetes v1.32.4 → Talos v1.14.0");
+            plan.noteTexts().join(u'\n'), u"Talos v1.13.9 → Kubernetes v1.32.4 → Talos v1.14.0");
         QCOMPARE(plan.steps.first().id, u"snapshot-etcd/tazlab@upgrade"_s);
         QCOMPARE(plan.machines.first().attributes,
             (QList<AttributeChange> {{u"talos"_s, u"v1.12.11"_s, u"v1.14.0"_s},
@@ -107,7 +107,7 @@ private Q_SLOTS:
         const Castle castle = castleOf(u"v1.13.9"_s, u"v1.35.4"_s);
         const Plan plan = planDeploy(castle, worldOf(castle, u"v1.14.0"_s, u"v1.35.4"_s)).value();
         QVERIFY(plan.isEmpty());
-        CASTELLO_SAYS(plan.notes.join(u'\n'), u"go on with it");
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"go on with it");
     }
 
     void readsTheMarksThatItWrites()

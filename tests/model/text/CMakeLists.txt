@@ -1,4 +1,3 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 castello_add_test(tst_linediff LINK castello_model rapidcheck)
-castello_add_test(tst_suggestions LINK castello_model)

@@ -29,7 +29,7 @@ QString toldWith(const Castle &castle,
         machine.kubernetesVersion = kubernetes;
     }
     const auto plan = planDeploy(castle, world);
-    return plan ? plan->notes.join(u'\n') : u"refused: "_s + plan.error().toString();
+    return plan ? plan->noteTexts().join(u'\n') : u"refused: "_s + plan.error().toString();
 }
 
 } // namespace

@@ -128,8 +128,7 @@ void TestYamlReader::reads()
 void TestYamlReader::isStrictWithGeneratedText()
 {
     const QByteArray valid = "a: [1, yes, '2']\nb: |\n  text\n---\nc: ~\n";
-    QVERIFY(readYamlDocuments(valid).value()
-        == readYamlDocuments(valid).value());
+    QVERIFY(readYamlDocuments(valid).value() == readYamlDocuments(valid).value());
     for (const char *invalid :
         {"a: 1\na: 2\n", "1: a\n", "a: &x {b: 1}\nc: {<<: *x}\n", "a: [\n"}) {
         QVERIFY2(!readYamlDocuments(invalid), invalid);

@@ -159,7 +159,7 @@ void TestCanvasViewModel::newsDoNotEndADrag()
     canvas.model.dragBy({200, 200});
     WorldView view;
     view.world.hosts.insert({u"home"_s, u"pve"_s}, {.cores = 8});
-    canvas.live.setWorld(view);
+    canvas.live.publish({view});
     QCoreApplication::processEvents();
     QVERIFY(canvas.model.isDragging());
     canvas.model.endDrag();

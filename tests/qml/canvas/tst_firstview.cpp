@@ -134,7 +134,11 @@ private Q_SLOTS:
                 Theme::instance()->error());
         };
         const int before = red();
-        stage.live.setTroubles({{kWorker, ItemState::Failed}}, 1, stage.session.castle());
+        const Castle castle = stage.session.castle();
+        HealthItem down {HealthKind::Machine, u"worker"_s};
+        down.state = HealthState::Failed;
+        down.items = {kWorker};
+        stage.live.publish({{}, troubleStates({down}, castle), 1});
         stage.model.update();
         QVERIFY(red() > before + 20);
         QVERIFY(stage.item(u"attention"_s)->isVisible());

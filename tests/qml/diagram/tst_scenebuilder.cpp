@@ -72,7 +72,7 @@ void deploy(Picture &picture)
         view.ownership.ours.insert(machine.id, vmOn(machine.host, machine.name, machine.cores));
         view.world.machines[machine.id].isReady = true;
     }
-    picture.live.setWorld(view);
+    picture.live.publish({view});
     picture.live.setDeployed(picture.castle);
 }
 
@@ -227,7 +227,7 @@ void TestSceneBuilder::noTwoHeadersShareAKey()
         const HostRef host {u"home"_s, u"pve%1"_s.arg(number)};
         view.ownership.ours.insert(gone, vmOn(host, u"old-%1"_s.arg(number), 4));
     }
-    picture.live.setWorld(view);
+    picture.live.publish({view});
     QStringList keys;
     for (const CanvasItem &item : picture.scene().items) {
         keys.append(item.key);
@@ -243,7 +243,7 @@ void TestSceneBuilder::machinesThatLeaveAreStillDrawn()
     WorldView view;
     const MachineId gone = machineId(castleIdOrRehearsalId(picture.castle), u"worker"_s, 4);
     view.ownership.ours.insert(gone, vmOn(kPve, u"worker-4"_s, 4));
-    picture.live.setWorld(view);
+    picture.live.publish({view});
     const Scene scene = picture.scene();
     const CanvasItem *leaving = scene.find(u"groups.worker.machines.worker-4"_s);
     QVERIFY(leaving);
@@ -273,7 +273,7 @@ void TestSceneBuilder::capacityOfAHost()
             .usedCores = 10,
             .usedMemory = Mebibytes::fromGibibytes(20)});
     view.ownership.ours.insert(idOf(picture.castle, u"worker-1"_s), vmOn(kPve, u"worker-1"_s, 4));
-    picture.live.setWorld(view);
+    picture.live.publish({view});
     const Scene scene = picture.scene();
     const QList<Capacity> capacity = scene.find(hostPath(kPve))->capacity;
     QCOMPARE(capacity.at(0).others, 6.0 / 24); // 10 in use, 4 of them ours
@@ -395,7 +395,7 @@ void TestSceneBuilder::editsAreMarkedWithoutAPlan()
     QCOMPARE(scene.find(u"groups.worker.machines.worker-3"_s)->state, ItemState::Running);
     QCOMPARE(scene.find(u"groups.worker.machines.worker-4"_s)->state, ItemState::Planned);
     QVERIFY(pendingEdits(deployed, picture.live).isEmpty());
-    picture.live.setWorld(WorldView()); // destroyed
+    picture.live.publish({WorldView()}); // destroyed
     QVERIFY(pendingEdits(picture.castle, picture.live).isEmpty());
 }
 

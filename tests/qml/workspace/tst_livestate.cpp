@@ -81,14 +81,14 @@ void TestLiveState::stateOfAMachine()
     QFETCH(Action, action);
     LiveState live;
     QCOMPARE(live.stateOf(kWorker), ItemState::Drawn);
-    live.setWorld(worldWith(true, true));
+    live.publish({worldWith(true, true)});
     live.setPlan(planWith(action));
     QTEST(live.stateOf(kWorker), "state");
     live.setPlan({});
     QCOMPARE(live.stateOf(kWorker), ItemState::Running);
-    live.setWorld(worldWith(true, false));
+    live.publish({worldWith(true, false)});
     QCOMPARE(live.stateOf(kWorker), ItemState::Starting);
-    live.setWorld(worldWith(false, false));
+    live.publish({worldWith(false, false)});
     QCOMPARE(live.stateOf(kWorker), ItemState::Stopped);
 }
 
@@ -97,13 +97,13 @@ void TestLiveState::differsFromTheCastle()
     LiveState live;
     WorldView view = worldWith(true, true);
     view.drift.insert(kWorker, {{u"memory"_s, u"8GiB"_s, u"10GiB"_s}});
-    live.setWorld(view);
+    live.publish({view});
     QCOMPARE(live.stateOf(kWorker), ItemState::Drifted);
     live.setPlan(planWith(Action::Update)); // which mends it
     QCOMPARE(live.stateOf(kWorker), ItemState::Changing);
     view.world.machines[kWorker].isReady = false;
     live.setPlan({});
-    live.setWorld(view);
+    live.publish({view});
     QCOMPARE(live.stateOf(kWorker), ItemState::Starting);
 }
 
@@ -155,11 +155,11 @@ void TestLiveState::servicesFollowFlux()
     WorldView view = worldWith(true, true);
     view.world.gitOps.emplace();
     view.world.gitOps->kustomizations = {{u"app-blog"_s, false, u"waits"_s}};
-    live.setWorld(view);
+    live.publish({view});
     QCOMPARE(live.stateOfService(blog), ItemState::Starting);
     QCOMPARE(live.wordsOfService(blog), QStringList {u"app-blog: waits"_s});
     view.world.gitOps->kustomizations.first().isSuspended = true;
-    live.setWorld(view);
+    live.publish({view});
     QCOMPARE(live.stateOfService(blog), ItemState::Suspended);
     Plan plan = planWith(Action::NoOp);
     Step wait;
@@ -227,7 +227,7 @@ void TestLiveState::servicesGoWithTheLastMachine()
     plan.purpose = Plan::Purpose::Destroy;
     plan.steps[1].kind = StepKind::DestroyVm;
     LiveState live;
-    live.setWorld(view);
+    live.publish({view});
     live.setPlan(plan);
     live.beginRun();
     QCOMPARE(live.stateOfService(u"apps.blog"_s), ItemState::Leaving);
@@ -279,10 +279,10 @@ void TestLiveState::tellsTheWorldOnce()
 {
     LiveState live;
     const QSignalSpy changed(&live, &LiveState::worldChanged);
-    live.setWorld(worldWith(true, true));
-    live.setWorld(worldWith(true, true));
+    live.publish({worldWith(true, true)});
+    live.publish({worldWith(true, true)});
     QCOMPARE(changed.count(), 1);
-    live.setWorld({});
+    live.publish({});
     QCOMPARE(changed.count(), 2);
 }
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/adoption.h"
-#include "backends/engine/engine.h"
+#include "backends/engine/operations/adoption.h"
+#include "backends/engine/workflow/engine.h"
 #include "model/base/text.h"
 #include "model/plan/planjson.h"
 
@@ -84,8 +84,9 @@ Async<int> adopt(Arguments arguments, const Console *console, std::stop_token st
         }
     }
     CASTELLO_CO_TRY(vm, adoptVm(adoption, stop));
-    console->print(Text::tr("VM %1 is %2 now; “castello plan” shows what is to be done to it.")
-            .arg(vm.id, machine));
+    console->print(
+        Remedy(Text::tr("To see what a deploy does to it, run"), site->suggest(Suggestion::Plan))
+            .after(Text::tr("VM %1 is %2 now").arg(vm.id, machine)));
     console->printJson(toJson(adoption));
     co_return 0;
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "backends/providers/proxmox/images/imagecache.h"
 #include "backends/providers/proxmox/proxmoxprovider.h"
 #include "model/base/text.h"
@@ -147,7 +147,9 @@ Async<int> imagesAdd(Arguments arguments, const Console *console, std::stop_toke
         }
     }
     console->print(file.path.isEmpty() && !list.isEmpty()
-            ? Text::tr("Fetch exactly that, then name it: castello images add FILE IMAGE")
+            ? Remedy(Text::tr("Download exactly that image, then add it"),
+                  SuggestedCommand {Suggestion::AddImage, arguments.scope(), {u"IMAGE"_s}})
+                  .toString()
             : Text::tr("No image is missing."));
     console->printJson({{file.path.isEmpty() ? u"missing"_s : u"added"_s, list}});
     co_return 0;

@@ -19,7 +19,7 @@ ProviderConnector::~ProviderConnector()
 
 QString ProviderConnector::keyStoreName() const
 {
-    const auto keys = m_run->keyStore();
+    const auto keys = m_run->access().keyStore();
     return keys ? (*keys)->description() : QString();
 }
 
@@ -68,7 +68,7 @@ void ProviderConnector::ask(const QUrl &url,
     const Secret &credentials,
     Kept kept)
 {
-    const auto keys = m_run->keyStore();
+    const auto keys = m_run->access().keyStore();
     if (!keys) {
         Q_EMIT failed(keys.error());
         return;
@@ -79,7 +79,7 @@ void ProviderConnector::ask(const QUrl &url,
         entry,
         kept == Kept::AllowHere,
         *keys,
-        ProxmoxLogins(m_run->logins())};
+        ProxmoxLogins(m_run->access().logins())};
     begin<ProviderSurvey>(
         Activity::Asking,
         [login](const std::stop_token &stop) { return surveyJob(login, stop); },
@@ -88,7 +88,7 @@ void ProviderConnector::ask(const QUrl &url,
 
 void ProviderConnector::keep(const QString &entry, const QUrl &url, const Secret &credentials)
 {
-    const auto keys = m_run->keyStore();
+    const auto keys = m_run->access().keyStore();
     if (!keys) {
         Q_EMIT failed(keys.error());
         return;

@@ -379,7 +379,7 @@ void TestInspectorPanel::showVm()
     view.ownership.ours.insert(machine->id, vm);
     view.world.tasks = {{host, u"backs VM 421 up"_s, u"421"_s, QDateTime::currentDateTime()},
         {host, u"imgcopy"_s, {}, QDateTime::currentDateTime()}};
-    m_workspace->live.setWorld(view);
+    m_workspace->live.publish({view});
 }
 
 void TestInspectorPanel::showsWhatTheProviderIsAt()
@@ -408,7 +408,7 @@ void TestInspectorPanel::opensTheProvidersPage()
     QVERIFY(!button());
     m_workspace->selection.select(machinePath(u"worker"_s, u"worker-2"_s));
     QVERIFY(!button()->isEnabled() && button()->toolTip().contains(u"lab"_s));
-    m_workspace->run.setPlace(Place::Providers);
+    m_workspace->access.setPlace(Place::Providers);
     QVERIFY(!button()->isEnabled() && button()->toolTip().contains(u"no VM yet"_s));
     showVm();
     QVERIFY(button()->isEnabled());

@@ -114,13 +114,13 @@ private Q_SLOTS:
 
     void aRefusedPasswordIsNotSentAgain()
     {
-        const QSignalSpy looks(&m_workspace->run, &RunController::looked);
-        QTRY_VERIFY(
-            !looks.isEmpty() && m_workspace->run.activity() == RunController::Activity::Idle);
+        const QSignalSpy looks(&m_workspace->monitor.poller(), &WorldPoller::looked);
+        QTRY_VERIFY(!looks.isEmpty() && !m_workspace->run.isBusy()
+            && !m_workspace->monitor.poller().isReading());
         playNews(m_workspace.get(), m_first);
         playNews(m_workspace.get(),
             {.report = m_first.report, .haveVmsChanged = true, .isRefused = true});
-        QCOMPARE(m_workspace->run.activity(), RunController::Activity::Idle);
+        QVERIFY(!m_workspace->monitor.poller().isReading());
         const auto before = looks.size();
         for (int change = 0; change < 2; ++change) { // the second one while it looks at the first
             playNews(m_workspace.get(), {.report = m_first.report, .haveVmsChanged = true});
@@ -133,7 +133,7 @@ private Q_SLOTS:
         m_workspace->session.start(
             sampleCastleText().replace("name: tazlab", "name: other").replace("v1.36.2", "1.36"));
         QTRY_VERIFY(m_workspace->monitor.summary().contains(u"has errors"));
-        const QSignalSpy looks(&m_workspace->run, &RunController::looked);
+        const QSignalSpy looks(&m_workspace->monitor.poller(), &WorldPoller::looked);
         m_workspace->session.replaceText(sampleCastleText().replace("name: tazlab", "name: other"));
         QTRY_VERIFY(!looks.isEmpty() && m_workspace->monitor.summary().contains(u"is deployed"));
     }
@@ -205,6 +205,9 @@ private Q_SLOTS:
 
     void logsAreThoseOfTheSelection()
     {
+        // The first read finds no cluster, which would clear the health that is played here.
+        QVERIFY(QSignalSpy(&m_workspace->monitor.poller(), &WorldPoller::looked).wait());
+        QTRY_VERIFY(!m_workspace->monitor.poller().isReading());
         playNews(m_workspace.get(), m_first);
         const LogsPanel panel(m_workspace.get());
         const auto *choice = panel.findChild<QComboBox *>();

@@ -50,7 +50,7 @@ void TestPlanPanel::init()
     qputenv("XDG_STATE_HOME", m_home.path().toUtf8());
     m_workspace = std::make_unique<Workspace>();
     m_workspace->session.start(test::sampleCastleText());
-    QTRY_COMPARE(m_workspace->run.activity(), RunController::Activity::Idle);
+    QTRY_VERIFY(!m_workspace->run.isBusy() && !m_workspace->monitor.poller().isReading());
 }
 
 void TestPlanPanel::saysTheSumAndEveryMachine()

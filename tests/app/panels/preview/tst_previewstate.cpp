@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/preview/filecontent.h"
 #include "app/panels/preview/filetreemodel.h"
-#include "app/run/deployedsnapshot.h"
+#include "backends/engine/workflow/deployedsnapshot.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/sample.h"
 

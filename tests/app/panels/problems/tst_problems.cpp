@@ -187,7 +187,7 @@ void TestProblems::asksBeforeItReaddressesWhatRuns()
         vm.address = machine.address();
         view.ownership.ours.insert(machine.id, vm);
     }
-    m_workspace->live.setWorld(view);
+    m_workspace->live.publish({view});
     QVERIFY(m_workspace->session.change({u"Move the network"_s,
         {{u"networks.lan.cidr"_s, u"10.0.0.0/24"_s}, {u"networks.lan.gateway"_s, u"10.0.0.1"_s}}}));
     const QByteArray moved = m_workspace->session.text();
@@ -213,7 +213,7 @@ void TestProblems::asksBeforeItMovesTheApiOfWhatRuns()
         vm.address = machine.address();
         view.ownership.ours.insert(machine.id, vm);
     }
-    m_workspace->live.setWorld(view);
+    m_workspace->live.publish({view});
     const QByteArray before = m_workspace->session.text();
     const QString vip = m_workspace->session.castle().cluster.endpoint.vip->toString();
     applyQuickFix(m_workspace.get(), fix, m_panel.get());

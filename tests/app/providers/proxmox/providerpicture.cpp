@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/app/providers/proxmox/providerpicture.h"
 
-#include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
+#include "backends/opening/target.h"
 #include "tests/support/await.h"
 
 #include <QComboBox>
@@ -41,7 +41,7 @@ QWidget *connectUntil(MainWindow *window, const QString &stage)
     if (!credentials) {
         return nullptr;
     }
-    window->workspace()->run.setKeyStore(u"environment"_s);
+    window->workspace()->access.setKeyStore(u"environment"_s);
     window->showProviders();
     auto *dialog = window->findChild<QDialog *>(u"providerDialog"_s);
     dialog->findChild<QLineEdit *>(u"providerAddress"_s)->setText(credentials->url);

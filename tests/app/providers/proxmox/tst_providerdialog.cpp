@@ -7,9 +7,9 @@
 #include "app/widgets/noticebar.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
-#include "backends/engine/folders.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/lab/core/tickets.h"
+#include "backends/opening/target.h"
 #include "backends/providers/credentials.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "backends/secrets/keystores/passphrasekeystore.h"
@@ -123,7 +123,7 @@ void TestProviderDialog::init()
     const QString file = m_home->filePath(u"mine.castle.yaml"_s);
     QVERIFY(test::writeFile(file, newCastleText(u"mine"_s)));
     m_window = std::make_unique<MainWindow>();
-    m_window->workspace()->run.setKeyStore(u"file:"_s + keys);
+    m_window->workspace()->access.setKeyStore(u"file:"_s + keys);
     m_window->resize(1440, 900);
     m_window->show();
     m_window->begin(file);
@@ -282,7 +282,7 @@ void TestProviderDialog::credentialsOfAnotherServerStayThere()
 void TestProviderDialog::whatIsKeptNeedNotBeEnteredAgain()
 {
     qputenv("CASTELLO_SECRET_PROXMOX", m_lab.token.reveal().toByteArray());
-    m_window->workspace()->run.setKeyStore(u"environment"_s);
+    m_window->workspace()->access.setKeyStore(u"environment"_s);
     openDialog();
     trust();
     click(u"providerConnect"_s);
@@ -485,7 +485,7 @@ void TestProviderDialog::isReachedFromEverywhere()
     QCOMPARE(place->currentData().toInt(), int(Place::Lab)); // a wish, not a place
     see<QDialog>(u"providerDialog"_s)->reject();
     QTRY_VERIFY(!see(u"providerDialog"_s));
-    QVERIFY(m_window->workspace()->run.obstacleAt(Place::Providers).contains("Castle menu"_L1));
+    QVERIFY(m_window->workspace()->access.obstacleAt(Place::Providers).contains("Castle menu"_L1));
 }
 
 QTEST_MAIN(TestProviderDialog)

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/core/site.h"
 #include "backends/engine/etcd/etcdbackups.h"
 #include "backends/engine/etcd/partfile.h"
-#include "backends/engine/site.h"
 #include "tests/support/files.h"
 #include "tests/support/filesizelimit.h"
 

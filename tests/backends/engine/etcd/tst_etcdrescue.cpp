@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a castle's etcd holds is kept, and comes back when the cluster has lost its majority.
 #include "backends/engine/etcd/etcdfile.h"
-#include "backends/engine/etcd/recovery.h"
-#include "backends/engine/files/infrastructure.h"
-#include "backends/engine/observer.h"
-#include "backends/engine/steps/steps.h"
+#include "backends/engine/etcd/feature.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/recovery.h"
+#include "backends/engine/secrets/infrastructure.h"
 #include "backends/lab/guests/machinecalls.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
@@ -101,14 +101,10 @@ void TestEtcdRescue::init()
 
 Result<EtcdRecovery> TestEtcdRescue::recover(const QString &from)
 {
-    const auto site = m_stage->open();
-    const auto journal = takeJournal(*site);
-    auto proposed = await(proposeRecovery(site, from, {}));
-    if (!proposed) {
-        return proposed;
-    }
-    const auto done = await(recoverEtcd(*proposed, [](const QString &) { }, {}));
-    return done ? proposed : std::unexpected(done.error());
+    RecoveryWorkflow workflow(m_stage->open(), from);
+    return await(workflow.perform({}, {})).transform([&](Workflow::End) {
+        return workflow.recovery;
+    });
 }
 
 void TestEtcdRescue::keepsWhatOnlyOperatorsOpen()
@@ -177,7 +173,9 @@ void TestEtcdRescue::saysWhatToDo()
     const auto site = m_stage->open();
     const auto cluster = await(observe(site, {}, {}));
     QVERIFY(cluster);
-    site->isLab = trouble != u"operators";
+    if (trouble == u"operators") {
+        site->operators.clear();
+    }
     if (trouble == u"folder") {
         QVERIFY(writeFile(site->filesFolder + u"/backups"_s, "a file"));
     }
@@ -189,7 +187,7 @@ void TestEtcdRescue::saysWhatToDo()
     QVERIFY(!kept);
     QTEST(kept.error().code, "code");
     QFETCH(const QString, words);
-    QVERIFY2(kept.error().message.contains(words), qPrintable(kept.error().message));
+    QVERIFY2(kept.error().toString().contains(words), qPrintable(kept.error().toString()));
     QVERIFY(m_stage->files().keys().filter(u".snapshot."_s).isEmpty());
 }
 
@@ -225,7 +223,7 @@ void TestEtcdRescue::recoversNothingThatLives()
     m_stage->universe.scheduler.advance(10min);
     const auto refused = recover();
     QVERIFY(!refused);
-    QVERIFY2(refused.error().message.contains(u"castello deploy"_s),
+    QVERIFY2(refused.error().toString().contains(u"castello deploy"_s),
         qPrintable(refused.error().message));
     m_stage->universe.guests.poweredOff(402);
     m_stage->universe.world.vms.at(402).isRunning = false;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/files/generatedfolder.h"
+#include "backends/engine/core/generatedfolder.h"
 #include "backends/secrets/sops/sops.h"
 #include "tests/support/files.h"
 

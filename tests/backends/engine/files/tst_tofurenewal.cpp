@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/files/tofu.h"
+#include "backends/engine/export/tofu.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/files.h"
@@ -107,7 +107,8 @@ private Q_SLOTS:
         const QByteArray edited = readIfThere(stage.variables()).value().replace("8GiB", "16GiB");
         QVERIFY(writeFile(stage.variables(), edited));
         QCOMPARE(stage.next()
-                     .notes.filter(u"groups.worker.memory is 16GiB there and 8GiB in the castle"_s)
+                     .noteTexts()
+                     .filter(u"groups.worker.memory is 16GiB there and 8GiB in the castle"_s)
                      .size(),
             1);
         stage.castle.groups.last().count = 3;
@@ -126,11 +127,12 @@ private Q_SLOTS:
 
         stage.castle.cluster.sysctls.insert(u"vm.swappiness"_s, u"1"_s);
         QCOMPARE(stage.next().summary().change, 3);
-        QCOMPARE(stage.next().notes.filter(u"OpenTofu made worker-2;"_s).size(), 1);
+        QCOMPARE(stage.next().noteTexts().filter(u"OpenTofu made worker-2;"_s).size(), 1);
 
         stage.castle.groups.last().count = 1;
         QCOMPARE(stage.next()
-                     .notes.filter(u"OpenTofu made worker-2, which the castle does not have"_s)
+                     .noteTexts()
+                     .filter(u"OpenTofu made worker-2, which the castle does not have"_s)
                      .size(),
             1);
     }

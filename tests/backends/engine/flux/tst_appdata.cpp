@@ -3,8 +3,8 @@
 //
 // The volumes and secrets of the castle's applications, in a deployed cluster.
 
-#include "backends/engine/files/sitesecrets.h"
 #include "backends/engine/flux/workloads.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "tests/backends/engine/volumes/datastage.h"
 #include "tests/backends/git/person.h"
 #include "tests/support/says.h"
@@ -100,9 +100,7 @@ private Q_SLOTS:
         LivingStage stage(withSecret());
         const auto site = std::make_shared<Site>(*stage.open());
         const WorkloadsFiles files = stage.wait(fetchWorkloads(site, {})).value();
-        site->castle.secrets.operators
-            = {stage.wait(encryptionOf(site, {})).value().recipients.first().toString()};
-        site->isLab = false; // the lab makes up values
+        site->keys = stage.keys; // without placeholders
 
         const AppSecrets kept = stage.wait(encryptAppSecrets(site, files, {})).value();
         QVERIFY(!kept.obstacle);

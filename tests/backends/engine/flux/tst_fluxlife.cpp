@@ -3,7 +3,8 @@
 // From nothing to everything that Git asks for, and again after a destroy.
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/fluxcontrol.h"
-#include "backends/engine/flux/fluxkeys.h"
+#include "backends/engine/secrets/fluxkeys.h"
+#include "backends/engine/secrets/sitesecrets.h"
 #include "backends/git/gitupdate.h"
 #include "backends/secrets/sops/sops.h"
 #include "model/yaml/yamlreader.h"

@@ -129,8 +129,8 @@ void TestFluxRemoval::outlivesItsLinesInGit()
     const auto planned = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(planned && *planned);
     QVERIFY((*planned)->plan.findStep(u"remove-longhorn/tazlab"_s) == nullptr);
-    QVERIFY2((*planned)->plan.notes.join(u'\n').contains(part),
-        qPrintable((*planned)->plan.notes.join(u'\n')));
+    QVERIFY2((*planned)->plan.noteTexts().join(u'\n').contains(part),
+        qPrintable((*planned)->plan.noteTexts().join(u'\n')));
 }
 
 /// Somebody takes Flux itself out of Git, and deploys again.
@@ -187,8 +187,8 @@ void TestFluxRemoval::longhornGoesByAPlan()
     stage.castle.isProtected = false;
     const auto planned = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(planned && *planned);
-    QVERIFY2((*planned)->plan.notes.join(u'\n').contains("photos/library (10GiB)"_L1),
-        qPrintable((*planned)->plan.notes.join(u'\n')));
+    QVERIFY2((*planned)->plan.noteTexts().join(u'\n').contains("photos/library (10GiB)"_L1),
+        qPrintable((*planned)->plan.noteTexts().join(u'\n')));
     QVERIFY(isThere(stage, volume)); // nobody has agreed yet
 
     const auto removed = stage.run(Plan::Purpose::Deploy);
@@ -199,7 +199,7 @@ void TestFluxRemoval::longhornGoesByAPlan()
     const auto after = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(after && *after);
     QVERIFY2((*after)->plan.isEmpty(), qPrintable((*after)->plan.steps.value(0).id));
-    QCOMPARE((*after)->plan.notes, QStringList());
+    QCOMPARE((*after)->plan.noteTexts(), QStringList());
 }
 
 void TestFluxRemoval::longhornGoesLongAfterItsLines()
@@ -325,7 +325,7 @@ void TestFluxRemoval::aPersonsOwnLonghornStays()
     const auto planned = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(planned && *planned);
     QVERIFY((*planned)->plan.isEmpty());
-    QCOMPARE((*planned)->plan.notes, QStringList());
+    QCOMPARE((*planned)->plan.noteTexts(), QStringList());
 }
 
 QTEST_GUILESS_MAIN(TestFluxRemoval)

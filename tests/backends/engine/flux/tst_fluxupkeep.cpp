@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // A repository over the years: Renovate, people and newer releases of Castello all write into it.
-#include "backends/engine/flux/fluxkeys.h"
 #include "backends/engine/flux/plantedsecrets.h"
 #include "backends/engine/health/healthwatch.h"
+#include "backends/engine/secrets/fluxkeys.h"
 #include "backends/git/gitupdate.h"
 #include "backends/secrets/age/agekeys.h"
 #include "model/document/castledocument.h"
@@ -95,7 +95,7 @@ public:
             return u"failed: "_s
                 + (outcome ? outcome->run.rootFailures.first().second : outcome.error()).toString();
         }
-        return outcome->plan.notes.join(u'\n');
+        return outcome->plan.noteTexts().join(u'\n');
     }
 
     [[nodiscard]] bool isSettled()
@@ -152,7 +152,6 @@ private Q_SLOTS:
         const auto site = std::make_shared<Site>(*home.open());
         const ClusterPointer cluster
             = runInVirtualTime(home.universe.scheduler, inspect(site, {})).value().value()->cluster;
-        site->isLab = false; // the lab makes up an address
         cluster->castle.components.alerts->credentials = u"alerts-new"_s;
         ObservedGitOps seen;
         seen.isConnected = true;
@@ -334,8 +333,10 @@ private Q_SLOTS:
         for (const QString &flux : {u"v2.9.4"_s, u"v2.8.8"_s}) {
             Home home(small().castle());
             home.castle.versions.flux = flux;
-            home.castle.secrets.operators = {strong};
-            const QString recipient = await(ensureClusterIdentity(home.open(), {})).value();
+            const auto site = home.open();
+            site->operators = {strong};
+            site->clusterIdentity.reset();
+            const QString recipient = await(ensureClusterIdentity(site, {})).value();
             QCOMPARE(recipient.startsWith(u"age1pq1"), flux == u"v2.9.4");
         }
     }

@@ -166,7 +166,7 @@ private Q_SLOTS:
         const HealthItem item = stage.item(id);
         CASTELLO_SAYS(item.diagnosis.cause, says.at(0));
         CASTELLO_SAYS(item.consequence, says.at(1));
-        CASTELLO_SAYS(item.diagnosis.remedy, says.at(2));
+        CASTELLO_SAYS(item.diagnosis.remedy.toString(), says.at(2));
         QVERIFY(item.isSinceExact && qAbs(begun.secsTo(item.since)) <= 15);
         QVERIFY(std::ranges::contains(stage.events, id, &CastleEvent::subject));
 

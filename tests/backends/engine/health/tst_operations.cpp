@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/health/operations.h"
+#include "backends/engine/operations/operations.h"
 #include "backends/lab/core/operations/vmpower.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/support/await.h"

@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/health/operations.h"
+#include "backends/engine/operations/operations.h"
 #include "backends/engine/volumes/volumeobserver.h"
 #include "model/plan/volumesteps.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/backends/git/person.h"
 
+#include <QScopedValueRollback>
 #include <QTest>
 
 namespace castello::test {
@@ -99,13 +100,8 @@ public:
 
     bool destroyWithoutData()
     {
-        const PlannedWorld planned = plan(Plan::Purpose::Destroy).value().value();
-        const auto taken = takeJournal(*planned.cluster->site).value();
-        return wait(
-            carryOut(
-                planned.cluster, taken, withoutData(planned.plan), [](const RunEvent &) { }, {}))
-            .value()
-            .isComplete();
+        const QScopedValueRollback once(isWithoutData, true);
+        return destroy().isEmpty();
     }
 
     /// The same of an operation, agreed to as it is told.

@@ -3,10 +3,11 @@
 //
 // What Castello promises about backups holds at the next deploy or restore.
 
+#include "backends/engine/operations/backupnow.h"
+#include "backends/engine/operations/takeback.h"
+#include "backends/engine/secrets/backupkeys.h"
 #include "backends/engine/upkeep/upkeep.h"
-#include "backends/engine/volumes/backupnow.h"
 #include "backends/engine/volumes/backuptarget.h"
-#include "backends/engine/volumes/takeback.h"
 #include "model/generate/flux/backupcomponents.h"
 #include "model/yaml/yamljson.h"
 #include "tests/backends/engine/volumes/datastage.h"
@@ -286,7 +287,6 @@ private Q_SLOTS:
         const auto keysFor = [&stage](const QString &endpoint) {
             const auto site = std::make_shared<Site>(*stage.open());
             const ClusterPointer cluster = stage.wait(inspect(site, {})).value()->cluster;
-            site->isLab = false;
             cluster->castle.components.backups->endpoint = endpoint;
             return stage.wait(backupKeys(cluster));
         };

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // A castle is destroyed and rises with its data, whatever happens on the way.
-#include "backends/engine/files/filewriter.h"
+#include "backends/engine/core/filewriter.h"
 #include "backends/engine/upkeep/upkeep.h"
 #include "backends/engine/volumes/lastbackup.h"
 #include "model/plan/planjson.h"
@@ -261,7 +261,7 @@ private Q_SLOTS:
         stage.writeApps(1, "2Gi"); // which the restored volume is too small for
         CASTELLO_SAYS(deployFailure(stage), u"shop/data-1 has a new volume");
         stage.pass(1min);
-        CASTELLO_SAYS(planOf(stage).notes.join(u' '), u"its backup was not restored");
+        CASTELLO_SAYS(planOf(stage).noteTexts().join(u' '), u"its backup was not restored");
         CASTELLO_SAYS(stage.destroy(), u"its backup was not restored");
 
         QCOMPARE(stage.operate({.kind = Operation::Kind::Restore,
@@ -425,7 +425,7 @@ private Q_SLOTS:
         Castle castle = DataStage::dataCastle();
         castle.components.backups.reset();
         DataStage stage(1, castle);
-        CASTELLO_SAYS(planOf(stage).notes.join(u' '), u"without a backup");
+        CASTELLO_SAYS(planOf(stage).noteTexts().join(u' '), u"without a backup");
         const Plan down = destroyPlanOf(stage);
         QCOMPARE(toText(down.volumes.value(0)), u"1GiB, has no backup and is lost"_s);
         QCOMPARE(down.steps.size(), 4);

@@ -3,8 +3,8 @@
 //
 // Machines are restarted, recreated and removed without losing Longhorn's data.
 
-#include "backends/engine/steps/steps.h"
-#include "backends/engine/verify.h"
+#include "backends/engine/volumes/feature.h"
+#include "backends/engine/workflow/verify.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datacopies.h"
 #include "tests/backends/engine/volumes/datastage.h"

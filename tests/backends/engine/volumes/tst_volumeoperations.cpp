@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // A volume is taken back to an earlier day, and a dead machine lets go of its volumes.
-#include "backends/engine/volumes/takeback.h"
+#include "backends/engine/operations/takeback.h"
 #include "backends/lab/core/operations/outage.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datastage.h"
@@ -242,7 +242,8 @@ private Q_SLOTS:
         QVERIFY(stage.until([&stage] {
             return stage.item(u"backuptarget/default"_s).state == HealthState::Failed;
         }));
-        CASTELLO_SAYS(stage.plan(Plan::Purpose::Destroy).value().value().plan.notes.join(u' '),
+        CASTELLO_SAYS(
+            stage.plan(Plan::Purpose::Destroy).value().value().plan.noteTexts().join(u' '),
             u"the last backup fails");
     }
 };

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/castleage.h"
+#include "backends/engine/core/castleage.h"
 #include "tests/backends/providers/aws/awsstage.h"
 #include "tests/support/says.h"
 #include "tests/support/shard.h"
@@ -231,7 +231,7 @@ private Q_SLOTS:
             ->ingress.append({u"tcp"_s, 22, 22, u"192.0.2.0/24"_s});
         std::get<AwsSettings>(stage.castle.providers[u"cloud"_s]).access
             = {parsed<Cidr>(u"198.51.100.0/24"_s)};
-        CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.notes.join(u'\n'),
+        CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.noteTexts().join(u'\n'),
             u"open to 198.51.100.0/24 only");
         QCOMPARE(failureOf(stage), QString());
         QSet<QString> admitted;

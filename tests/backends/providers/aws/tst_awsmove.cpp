@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/move.h"
-#include "backends/engine/volumes/takeback.h"
+#include "backends/engine/operations/move.h"
+#include "backends/engine/operations/takeback.h"
 #include "model/plan/diagnosis.h"
 #include "tests/backends/engine/volumes/datastage.h"
 #include "tests/backends/providers/aws/awsstage.h"
@@ -22,16 +22,6 @@ namespace {
 const QString kBucket = u"s3://castles@eu-central-1/tazlab/"_s;
 const QString kCloud = u"cloud"_s;
 
-/// For the preflight, which knocks at the addresses of new machines.
-class NobodyAnswers : public AddressMap
-{
-public:
-    [[nodiscard]] Async<SocketAddress> resolve(SocketAddress, std::stop_token) const override
-    {
-        co_return failure(ErrorCode::Unreachable, u"nobody answers"_s);
-    }
-};
-
 /// Two claims with data, at home.
 class MovingStage : public DataStage
 {
@@ -44,9 +34,7 @@ public:
     {
         cloud = provider;
         journal = u"journal"_s + provider;
-        const auto site = open();
-        site->addresses = std::make_shared<NobodyAnswers>();
-        return site;
+        return open();
     }
 
     /// As the command does it; what it says of a failure. `stages`: how many at most.
@@ -54,34 +42,30 @@ public:
     {
         const SitePointer source = at(from);
         const SitePointer target = at(to);
-        if (const auto may = wait(checkMove(source, target, isWithoutData, {})); !may) {
-            return may.error().toString();
-        }
-        for (;; --stages) {
-            const auto next = wait(nextOfMove(source,
-                target,
-                isWithoutData,
-                [this](const QString &line) { said += line + u'\n'; },
-                {}));
-            if (!next || next->stage == MoveStage::Done || stages == 0) {
-                return !next ? next.error().toString() : next->planned ? u"not done"_s : QString();
+        MoveWorkflow workflow(source, target, isWithoutData);
+        std::stop_source stop;
+        QString words;
+        WorkflowView view;
+        view.say = [this](const QString &line) { said += line + u'\n'; };
+        view.runBegins = [&](const PlannedWorld &) {
+            if (stages-- == 0) {
+                stop.request_stop();
             }
-            QString words;
-            const auto taken = takeJournal(*next->planned->cluster->site).value();
-            const auto hear = [&words](const RunEvent &event) {
-                words += event.error ? event.error->toString() : QString();
-                if (const auto why = event.error
-                        ? diagnose(makeStep(StepKind::AwaitFlux, {}), *event.error)
-                        : std::nullopt) {
-                    words += why->cause;
-                }
-            };
-            if (!wait(carryOut(next->planned->cluster, taken, next->planned->plan, hear, {}))
-                    .value()
-                    .isComplete()) {
-                return u"not complete: "_s + words;
+        };
+        view.onEvent = [&words](const RunEvent &event) {
+            if (event.error) {
+                const auto why = diagnose(makeStep(StepKind::AwaitFlux, {}), *event.error);
+                words += event.error->toString() + why.value_or(Diagnosis()).cause;
             }
+        };
+        const auto end = wait(workflow.perform(view, stop.get_token()));
+        if (stop.stop_requested()) {
+            return u"not done"_s;
         }
+        if (!end) {
+            return end.error().toString();
+        }
+        return end == Workflow::End::Complete ? QString() : u"not complete: "_s + words;
     }
 
     /// The `page` at page.example.org, behind Traefik.
@@ -106,7 +90,6 @@ public:
         pass(3min);
     }
 
-    bool isWithoutData = false;
     QString said;
 
 private:
@@ -309,15 +292,15 @@ private Q_SLOTS:
         MovingStage stage;
         QCOMPARE(stage.move({}, kCloud), QString());
         stage.at({});
-        CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.notes.join(u'\n'),
+        CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.noteTexts().join(u'\n'),
             u"lives in another cluster, as at-cloud/bootstrap/volumes.yaml says");
     }
 
     void aHintNamesTheReplicasOwnList()
     {
         MovingStage stage;
-        CASTELLO_SAYS(
-            displacedText(stage.at(kCloud)->castle, {}), u"at-cloud/bootstrap/volumes.yaml");
+        CASTELLO_SAYS(displacedNote(stage.at(kCloud)->castle, {}, {}).toString(),
+            u"at-cloud/bootstrap/volumes.yaml");
     }
 
     void aReplicaThatLivesIsNotOverwritten()

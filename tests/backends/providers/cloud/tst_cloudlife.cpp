@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "backends/engine/files/generate.h"
-#include "backends/engine/verify.h"
+#include "backends/engine/export/generate.h"
+#include "backends/engine/workflow/verify.h"
 #include "model/plan/planjson.h"
 #include "model/validate/validate.h"
 #include "tests/backends/engine/moment.h"
@@ -188,9 +188,9 @@ void TestCloudLife::aCopyWithOurTagsIsNeverTouched()
     stage.universe.scheduler.advance(1min);
     for (int run = 0; run < 2; ++run) { // the second time it is the only one with these tags
         const StageOutcome outcome = stage.run(Destroy).value().value();
-        QCOMPARE(outcome.plan.notes.filter(u"no deploy made it"_s).size(), 1);
+        QCOMPARE(outcome.plan.noteTexts().filter(u"no deploy made it"_s).size(), 1);
         QCOMPARE(outcome.run.notDone, QList {u"delete-resource/sky/network"_s});
-        QVERIFY(outcome.plan.notes.contains(u"Delete the network"_s));
+        QVERIFY(outcome.plan.noteTexts().contains(u"Delete the network"_s));
         QCOMPARE(stage.state().filter(u"instance "_s), QList {u"instance worker-1 a 8GiB on"_s});
         QCOMPARE(stage.instanceOf(u"worker-1"_s).clientToken, copy.clientToken);
     }

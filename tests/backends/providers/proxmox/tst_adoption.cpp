@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // A VM that is not surely ours becomes ours because a person says so, and never otherwise.
-#include "backends/engine/adoption.h"
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/adoption.h"
 #include "model/plan/ownership.h"
 #include "model/plan/planner.h"
 #include "tests/backends/providers/proxmox/vmstage.h"

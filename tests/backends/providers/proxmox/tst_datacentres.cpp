@@ -107,7 +107,7 @@ private Q_SLOTS:
         stage.universe.world.vms.at(400).config.insert(u"unused0"_s, u"local-lvm:vm-400-disk-7"_s);
         const Plan plan = planOf(stage);
         QVERIFY(plan.isEmpty());
-        CASTELLO_SAYS(plan.notes.join(u'\n'), u"unused disk local-lvm:vm-400-disk-7");
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"unused disk local-lvm:vm-400-disk-7");
     }
 
     void storagesHaveOddNames()

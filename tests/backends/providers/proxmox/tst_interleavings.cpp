@@ -4,12 +4,12 @@
 // and answers are lost. The engine, the runner and the journal are the real ones; the world is the
 // lab's core, which knows who made each VM. CASTELLO_INTERLEAVINGS sets another number,
 // CASTELLO_INTERLEAVING one seed, told in full.
-#include "backends/engine/engine.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
 #include "tests/backends/lab/core/labbench.h"
 #include "tests/backends/providers/proxmox/rival.h"
+#include "tests/backends/providers/proxmox/vmworkflow.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/files.h"
 #include "tests/support/labtransport.h"
@@ -281,29 +281,16 @@ private:
         SitePointer site, Plan::Purpose purpose, QStringList *words, std::stop_token stop)
     {
         words->append(purpose == Plan::Purpose::Deploy ? u"== deploy"_s : u"== destroy"_s);
-        const auto journal = takeJournal(*site);
-        if (!journal) {
-            words->append(journal.error().toString());
-            co_return {};
-        }
-        const auto planned = co_await observeAndPlan(site, purpose, stop);
-        if (!planned) {
-            words->append(planned.error().toString());
-            co_return {};
-        }
-        words->append(planned->plan.notes);
-        const auto outcome = co_await carryOut(
-            planned->cluster,
-            *journal,
-            onlyVms(planned->plan),
-            [words](const RunEvent &event) {
-                if (event.state != StepState::Running) {
-                    words->append(event.step + u": "_s + event.message);
-                }
-            },
-            stop);
-        if (!outcome) {
-            words->append(outcome.error().toString());
+        VmWorkflow workflow(site, purpose, onlyVms);
+        WorkflowView view;
+        view.showProposal = [&] { words->append(workflow.planned.plan.noteTexts()); };
+        view.onEvent = [words](const RunEvent &event) {
+            if (event.state != StepState::Running) {
+                words->append(event.step + u": "_s + event.message);
+            }
+        };
+        if (const auto end = co_await workflow.perform(view, stop); !end) {
+            words->append(end.error().toString());
         }
         co_return {};
     }
@@ -315,6 +302,7 @@ private:
         site->castleId = kCastleId;
         site->contract = *TalosContract::find(site->castle.versions.contract);
         site->filesFolder = m_folder;
+        prepareForPreflight(*site);
         site->stateFolder = m_folder + u"/journal"_s;
         site->clock = std::make_shared<VirtualClock>(m_bench.scheduler);
         site->time = [clock = site->clock] { return clock->now(); };

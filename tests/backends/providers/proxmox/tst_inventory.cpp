@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // What looking at a castle again costs its provider, and what it brings, in virtual time.
-#include "backends/engine/observer.h"
+#include "backends/engine/observation/observer.h"
 #include "model/plan/ownership.h"
 #include "tests/backends/providers/proxmox/vmstage.h"
 #include "tests/support/castlebuilder.h"

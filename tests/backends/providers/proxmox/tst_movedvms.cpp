@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // Somebody else, a person or Proxmox itself, moves a machine's VM to another host.
-#include "backends/engine/lease.h"
-#include "backends/engine/observer.h"
-#include "backends/engine/verify.h"
+#include "backends/engine/core/lease.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/workflow/verify.h"
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/core/operations/vmmigration.h"
 #include "backends/providers/proxmox/vmplaces.h"

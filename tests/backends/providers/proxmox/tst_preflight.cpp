@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/core/site.h"
 #include "backends/engine/preflight/secretscheck.h"
-#include "backends/engine/site.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/secrets/keystores/environmentkeystore.h"
@@ -438,14 +438,11 @@ void TestPreflight::secretsNeedAnOperatorWhoIsHere()
 
     QVERIFY(findings().first().summary.contains("names no operator"_L1));
     QVERIFY(findings().first().detail.contains(me));
-    site->castle.secrets.operators = {u"age1somebody"_s};
+    site->operators = site->castle.secrets.operators = {u"age1somebody"_s};
     QVERIFY(findings().first().summary.contains("none of the castle's operators is you"_L1));
     const auto fix = findings().first().fix;
     QVERIFY(fix && fix->edits.first().yaml == u"[age1somebody, %1]"_s.arg(me));
-    site->castle.secrets.operators.append(me);
-    QVERIFY(findings().isEmpty());
-    site->castle.secrets.operators.clear();
-    site->isLab = true;
+    site->operators.append(me);
     QVERIFY(findings().isEmpty());
 }
 

@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/backends/providers/proxmox/vmstage.h"
 
-#include "backends/engine/executor.h"
-#include "backends/engine/steps/steps.h"
+#include "backends/engine/machines/feature.h"
+#include "backends/engine/workflow/executor.h"
 #include "backends/run/planrunner.h"
 #include "model/plan/ownership.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
+#include "tests/backends/providers/proxmox/vmworkflow.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/factorytransport.h"
 #include "tests/support/proxmoxover.h"
@@ -47,42 +48,53 @@ private:
     ClusterPointer m_cluster;
 };
 
+/// These tests inject the faults that a preflight would find, and check the VMs themselves.
+class StageWorkflow : public VmWorkflow
+{
+public:
+    StageWorkflow(const SitePointer &site, Plan::Purpose purpose)
+        : VmWorkflow(site, purpose, onlyVms)
+    {
+        hasPreflight = false;
+    }
+
+protected:
+    Async<bool> run() override
+    {
+        const Site &site = *m_sites.first();
+        StageExecutor executor(planned.cluster);
+        const RunOptions options {.keepsGoing = m_options.purpose == Plan::Purpose::Destroy};
+        CASTELLO_CO_TRY(ran,
+            runPlan(planned.plan,
+                &executor,
+                journalOf(site).get(),
+                site.clock.get(),
+                options,
+                m_view.onEvent,
+                m_stop));
+        outcome = ran;
+        co_return ran.isComplete();
+    }
+
+    Async<void> verify() override { co_return {}; }
+};
+
 Async<void> carryOutAll(
     SitePointer site, Plan::Purpose purpose, StageRun *run, std::stop_token stop)
 {
-    const auto stopped = [run](const Error &error) {
-        run->words << error.toString();
-        run->error = error;
+    StageWorkflow workflow(site, purpose);
+    WorkflowView view;
+    view.showProposal = [&] { run->words << workflow.planned.plan.noteTexts(); };
+    view.onEvent = [run](const RunEvent &event) {
+        if (event.state != StepState::Running) {
+            run->words << event.step + u": "_s + event.message;
+        }
     };
-    const auto journal = takeJournal(*site);
-    if (!journal) {
-        stopped(journal.error());
-        co_return {};
+    if (const auto end = co_await workflow.perform(view, stop); !end) {
+        run->words << end.error().toString();
+        run->error = end.error();
     }
-    const auto planned = co_await observeAndPlan(site, purpose, stop);
-    if (!planned) {
-        stopped(planned.error());
-        co_return {};
-    }
-    run->words << planned->plan.notes;
-    StageExecutor executor(planned->cluster);
-    const auto outcome = co_await runPlan(
-        onlyVms(planned->plan),
-        &executor,
-        journal->get(),
-        site->clock.get(),
-        {.keepsGoing = purpose == Plan::Purpose::Destroy},
-        [run](const RunEvent &event) {
-            if (event.state != StepState::Running) {
-                run->words << event.step + u": "_s + event.message;
-            }
-        },
-        stop);
-    if (outcome) {
-        run->outcome = *outcome;
-    } else {
-        stopped(outcome.error());
-    }
+    run->outcome = workflow.outcome;
     co_return {};
 }
 
@@ -149,7 +161,8 @@ std::shared_ptr<Site> openStage(
     auto site = std::make_shared<Site>();
     site->castle = castle;
     site->castleId = kCastleId;
-    site->isLab = true; // nobody is asked for an identity of their own
+    site->providersShareServer = true;
+    prepareForPreflight(*site);
     site->contract = *TalosContract::find(site->castle.versions.contract);
     site->filesFolder = folder;
     site->stateFolder = folder + u"/journal"_s;

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "backends/engine/engine.h"
-#include "backends/engine/site.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/workflow/engine.h"
 #include "backends/providers/proxmox/proxmoxcluster.h"
 #include "tests/backends/lab/core/labbench.h"
 #include "tests/support/labtransport.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // What a server offers to somebody who connects to it, from the lab's Proxmox in virtual time.
+#include "backends/engine/core/site.h"
 #include "backends/engine/preflight/preflight.h"
-#include "backends/engine/site.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "backends/providers/proxmox/preflight/survey.h"
 #include "backends/secrets/keystores/environmentkeystore.h"

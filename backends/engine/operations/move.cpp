@@ -1,0 +1,278 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/operations/move.h"
+
+#include "backends/engine/core/site.h"
+#include "backends/engine/flux/websites.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/volumes/volumeobserver.h"
+#include "model/base/text.h"
+#include "model/plan/departure.h"
+#include "model/plan/volumesteps.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct MoveStep
+{
+    MoveStage stage = MoveStage::Done;
+    std::optional<PlannedWorld> planned {}; ///< of the source, or in Arrival of the target
+};
+
+bool runsAnywhere(const Cluster &cluster)
+{
+    return std::ranges::any_of(cluster.ownership.ours, &ObservedVm::isRunning);
+}
+
+/// Only a bucket is reached from both.
+bool carriesData(const Site &source, const Site &target)
+{
+    return source.castle.components.backups && target.castle.components.backups;
+}
+
+QString destroyCommand(const Site &site)
+{
+    return u"“%1”"_s.arg(site.suggest(Suggestion::Destroy).toString());
+}
+
+Result<void> requireOneCluster(const Cluster &source, const Cluster &target)
+{
+    if (runsAnywhere(source) && !target.ownership.ours.isEmpty()) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 and %2 both have machines, each with its own data; destroy the one that "
+                     "you do not need, and move again. For %1 that is %3, for %2 %4")
+                .arg(source.castle.name,
+                    target.castle.name,
+                    destroyCommand(*source.site),
+                    destroyCommand(*target.site)));
+    }
+    return {};
+}
+
+/// Each that the source listed. An empty plan does not say so: a claim may have got a new volume,
+/// and the target may have been deployed without the list.
+Result<void> requireArrivedVolumes(const Site &source, const Cluster &target)
+{
+    const auto list = loadVolumeList(source);
+    if (!list) {
+        return std::unexpected(list.error());
+    }
+    const ObservedVolumes &seen = target.world.volumes;
+    for (const KeptVolume &kept : list->volumes) {
+        const LivingVolume *holder = seen.holderOf(kept.claim);
+        if (holder == nullptr || holder->volume != kept.volume || holder->isRestoring
+            || holder->isFaulted) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 "
+                         "(%4) and move again; or, if that data is not needed, destroy %3 (%5)")
+                    .arg(target.castle.name,
+                        kept.claim,
+                        source.castle.name,
+                        destroyCommand(*target.site),
+                        destroyCommand(source)));
+        }
+    }
+    return {};
+}
+
+QStringList claimsReplaced(const VolumeList &atTarget, const ObservedVolumes &atSource)
+{
+    QStringList claims;
+    for (const KeptVolume &kept : atTarget.volumes) {
+        if (!std::ranges::contains(atSource.list.volumes, kept.volume, &KeptVolume::volume)) {
+            claims.append(kept.claim);
+        }
+    }
+    return claims;
+}
+
+Result<void> emptyVolumeList(const Site &site)
+{
+    return loadVolumeList(site).and_then([&site](VolumeList list) {
+        return std::exchange(list.volumes, {}).isEmpty() ? Result<void>()
+                                                         : saveVolumeList(site, list);
+    });
+}
+
+Async<PlannedWorld> planLeaving(SitePointer source, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(planned, makePlan(source, Plan::Purpose::Destroy, stop));
+    if (isWithoutData) {
+        planned.plan = withoutData(planned.plan);
+    }
+    co_return planned;
+}
+
+Async<void> requireAnswers(
+    SitePointer source, SitePointer target, steps::Say say, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(there, observe(target, {}, stop));
+    CASTELLO_CO_TRY(answers, awaitWebsites(there, say, stop));
+    if (!answers.failing.isEmpty()) {
+        co_return failure(ErrorCode::Unreachable,
+            Text::tr("what is left of %1 stays, because these hosts fail at %2: %3. Mend that and "
+                     "move again. If they need not answer, destroy %1 yourself (%4), then move "
+                     "again to finish")
+                .arg(source->castle.name,
+                    target->castle.name,
+                    answers.failing.join(", "_L1),
+                    destroyCommand(*source)),
+            answers.detail);
+    }
+    if (!answers.answering.isEmpty()) {
+        say(Text::tr("These hosts answer at %1: %2")
+                .arg(answers.ingress, answers.answering.join(", "_L1)));
+    }
+    if (!answers.untrusted.isEmpty()) {
+        say(Text::tr("Traefik answers at %1, and these hosts have ready pods: %2. They got no "
+                     "request, as this computer does not trust their certificates.")
+                .arg(answers.ingress, answers.untrusted.join(", "_L1)));
+    }
+    co_return {};
+}
+
+Async<MoveStep> stageOfMove(
+    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
+    CASTELLO_CO_TRY(there, observe(target, {}, stop));
+    if (const auto one = requireOneCluster(*leaving.cluster, *there); !one) {
+        co_return std::unexpected(one.error());
+    }
+    // Also with machines that somebody switched off before any backup: that step then says what to
+    // do.
+    if (const Plan departure = departureOf(leaving.plan); !departure.isEmpty()) {
+        co_return MoveStep {MoveStage::Departure, PlannedWorld {departure, leaving.cluster}};
+    }
+    const bool takesList = carriesData(*source, *target) && !isWithoutData;
+    if (takesList && there->ownership.ours.isEmpty()) {
+        const auto handed = loadVolumeList(*source).and_then([&](const VolumeList &list) {
+            return list.cluster.isEmpty() ? Result<void>() : saveVolumeList(*target, list);
+        });
+        if (!handed) {
+            co_return std::unexpected(handed.error());
+        }
+    }
+    CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
+    if (!arriving.plan.isEmpty()) {
+        co_return MoveStep {MoveStage::Arrival, arriving};
+    }
+    if (const auto whole
+        = takesList ? requireArrivedVolumes(*source, *arriving.cluster) : Result<void>();
+        !whole) {
+        co_return std::unexpected(whole.error());
+    }
+    if (!leaving.plan.isEmpty()) {
+
+        co_return MoveStep {MoveStage::Clearing, leaving};
+    }
+    // Else a later deploy there would back up under the names of the target's volumes.
+    const auto emptied = takesList ? emptyVolumeList(*source) : Result<void>();
+    co_return emptied.transform([] { return MoveStep(); });
+}
+
+/// Before Arrival it hands the source's list of volumes to the target; at Done it empties that
+/// list.
+Async<MoveStep> nextOfMove(SitePointer source,
+    SitePointer target,
+    bool isWithoutData,
+    steps::Say say,
+    std::stop_token stop)
+{
+    CASTELLO_CO_TRY(next, stageOfMove(source, target, isWithoutData, stop));
+    if (next.stage != MoveStage::Clearing) {
+        co_return next;
+    }
+    CASTELLO_CO_CHECK(requireAnswers(source, target, say, stop));
+    // That may take minutes, in which somebody may have switched the old machines on again.
+    co_return co_await stageOfMove(source, target, isWithoutData, stop);
+}
+
+} // namespace
+
+Async<MoveOutlook> checkMove(
+    SitePointer source, SitePointer target, bool isWithoutData, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(leaving, planLeaving(source, isWithoutData, stop));
+    CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
+    if (leaving.cluster->ownership.ours.isEmpty() && arriving.cluster->ownership.ours.isEmpty()) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("%1 has no machines, so there is nothing to move; a deploy makes %2")
+                .arg(source->castle.name, target->castle.name));
+    }
+    const ObservedVolumes &volumes = leaving.cluster->world.volumes;
+    const bool mayHaveData = source->castle.components.longhorn
+        && !leaving.cluster->ownership.ours.isEmpty()
+        && (volumes.cluster.isEmpty() || !volumes.living.isEmpty());
+    if (mayHaveData && !carriesData(*source, *target) && !isWithoutData) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("the volumes of %1 cannot move: that takes components.backups with an S3 "
+                     "bucket. Add it and deploy, or move with --without-data and lose them")
+                .arg(source->castle.name));
+    }
+    const qsizetype left = leaving.cluster->ownership.ours.size();
+    MoveOutlook outlook {.hasArrived = leaving.plan.isEmpty() && arriving.plan.isEmpty(),
+        .canGoBack = left >= machinesOf(source->castle).size(),
+        .isSourceEmpty = left == 0,
+        .carriesData = carriesData(*source, *target) && !isWithoutData};
+    if (outlook.carriesData && arriving.cluster->ownership.ours.isEmpty()) {
+        outlook.forgotten = claimsReplaced(arriving.cluster->world.volumes.list, volumes);
+    }
+    co_return requireUnprotected(source->castle, leaving.plan)
+        .and_then([&] { return requireOneCluster(*leaving.cluster, *arriving.cluster); })
+        .transform([&outlook] { return outlook; });
+}
+
+MoveWorkflow::MoveWorkflow(const SitePointer &source, const SitePointer &target, bool isWithoutData)
+    : Workflow({source, target})
+    , m_isWithoutData(isWithoutData)
+{ }
+
+bool MoveWorkflow::exceedsConfirmation() const
+{
+    const auto isConfirmed
+        = [this](const QString &it) { return m_confirmed->forgotten.contains(it); };
+    return m_confirmed
+        && ((m_confirmed->isSourceEmpty && !outlook.isSourceEmpty)
+            || !std::ranges::all_of(outlook.forgotten, isConfirmed));
+}
+
+Async<void> MoveWorkflow::propose()
+{
+    CASTELLO_CO_TRY(checked, checkMove(m_sites.first(), m_sites.last(), m_isWithoutData, m_stop));
+    outlook = checked;
+    co_return {};
+}
+
+Async<bool> MoveWorkflow::run()
+{
+    for (;;) {
+        CASTELLO_CO_TRY(
+            next, nextOfMove(m_sites.first(), m_sites.last(), m_isWithoutData, m_view.say, m_stop));
+        if (next.stage == MoveStage::Done) {
+            co_return true;
+        }
+        if (outlook.hasArrived || stage >= next.stage) { // no stage runs unconfirmed, or twice
+            co_return failure(ErrorCode::Unexpected,
+                Text::tr(
+                    "this is still pending although it ran, so the move stops here; run it again"),
+                title(next.planned->plan.steps.first()));
+        }
+        stage = next.stage;
+        CASTELLO_CO_TRY(outcome, runInJournal(*next.planned));
+        if (!outcome.isComplete()) {
+            co_return false;
+        }
+    }
+}
+
+void MoveWorkflow::record()
+{
+    recordDeployed(*m_sites.first(), Plan::Purpose::Destroy);
+    recordDeployed(*m_sites.last(), Plan::Purpose::Deploy);
+}
+
+} // namespace castello

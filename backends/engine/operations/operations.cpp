@@ -1,0 +1,384 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/operations/operations.h"
+
+#include "backends/engine/core/lease.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/deathproof.h"
+#include "backends/engine/operations/takeback.h"
+#include "backends/engine/workflow/engine.h"
+#include "backends/http/formencoding.h"
+#include "backends/kubernetes/kubernetesjson.h"
+#include "backends/kubernetes/outofservice.h"
+#include "model/base/text.h"
+#include "model/health/assess.h"
+#include "model/plan/changesteps.h"
+
+#include <QLocale>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+/// An operation with what it takes to do it.
+struct PreparedOperation
+{
+    OperationPlan told {};
+    LookoutPointer lookout {};
+    QStringList items {};
+    QByteArray target {}; ///< of the patch
+    QJsonObject patch {};
+    PlannedWorld restart {};
+    TakeBack restore {};
+};
+
+namespace {
+
+using Kind = Operation::Kind;
+using Say = steps::Say;
+using Prepared = PreparedOperation;
+
+QJsonObject nested(const QStringList &path, QJsonValue value)
+{
+    for (auto key = path.crbegin(); key != path.crend(); ++key) {
+        value = QJsonObject {{*key, value}};
+    }
+    return value.toObject();
+}
+
+Result<Prepared> prepareForWorkload(
+    const ObservedCastle &seen, const Workload &workload, const Operation &operation)
+{
+    const bool isScale = operation.kind == Kind::Scale;
+    if (workload.object.isEmpty() || (isScale && workload.type == u"DaemonSet")) {
+        return failure(ErrorCode::InvalidInput,
+            (isScale
+                    ? Text::tr("%1 is no Deployment or StatefulSet, and has no replicas to set")
+                    : Text::tr("%1 is no Deployment, StatefulSet or DaemonSet, and has no rollout"))
+                .arg(workload.fullName()));
+    }
+    Prepared prepared {.items = seen.itemsIn(workload.space)};
+    OperationPlan &told = prepared.told;
+    const QString name = workload.type + u' ' + workload.fullName();
+    prepared.target = "/apis/apps/v1/namespaces/" + percentEncode(workload.space) + '/'
+        + workload.type.toLower().toUtf8() + "s/" + percentEncode(workload.name);
+    if (!isScale) { // as kubectl rollout restart does it
+        told = {Text::tr("Restart %1").arg(name),
+            {Text::tr("Begin a rollout of %1").arg(name)},
+            {workload.wantedReplicas() > 1
+                    ? Text::tr(
+                          "Its pods are replaced as its strategy says, usually a few at a time.")
+                    : Text::tr("It has one replica, and may not answer while that is replaced.")}};
+        prepared.patch = nested({u"spec"_s,
+                                    u"template"_s,
+                                    u"metadata"_s,
+                                    u"annotations"_s,
+                                    u"kubectl.kubernetes.io/restartedAt"_s},
+            seen.now.toString(Qt::ISODate));
+        return prepared;
+    }
+    told = {Text::tr("Scale %1").arg(name),
+        {Text::tr("Set its replicas from %1 to %2")
+                .arg(workload.wantedReplicas())
+                .arg(operation.replicas)},
+        {}};
+    prepared.patch = nested({u"spec"_s, u"replicas"_s}, operation.replicas);
+    if (operation.replicas == 0) {
+        told.consequences << Text::tr("It stops answering.");
+    }
+    const QJsonValue labels = workload.object[u"metadata"][u"labels"];
+    if (operation.replicas < workload.wantedReplicas()
+        && workload.object[u"spec"][u"persistentVolumeClaimRetentionPolicy"][u"whenScaled"]
+            == "Delete"_L1) {
+        told.consequences << Text::tr(
+            "The claims of the replicas that go are deleted, with their data.");
+    }
+    if (labels[u"helm.toolkit.fluxcd.io/name"].isString()) {
+        told.consequences << Text::tr("It stays so until its Helm release is upgraded; for good, "
+                                      "change the release's values.");
+    } else if (workload.space == u"flux-system") {
+        told.consequences << Text::tr("It is part of Flux, which may not be able to set it back.");
+    } else if (labels[u"kustomize.toolkit.fluxcd.io/name"].isString()) {
+        told.consequences << Text::tr("Flux sets it back to what Git says: suspend it for a while, "
+                                      "or change the castle or Git for good.");
+    }
+    return prepared;
+}
+
+/// Without our mark, so that no deploy takes it back.
+Result<Prepared> prepareCordon(const ObservedCastle &seen, const Operation &operation)
+{
+    const QString &name = operation.target;
+    if (seen.kubernetesNode(name).isEmpty()) {
+        return failureWithRemedy(ErrorCode::NotFound,
+            Text::tr("%1 is not a Kubernetes node").arg(name),
+            {Text::tr("To see why, run"), SuggestedCommand {Suggestion::Health, seen.scope}});
+    }
+    Prepared prepared {.items = seen.machines[name].items,
+        .target = "/api/v1/nodes/" + percentEncode(name),
+        .patch = cordonPatch(false)};
+    const QString cordon = Text::tr("Cordon %1").arg(name);
+    const QString stays = Text::tr("No pod is scheduled there until you uncordon it.");
+    if (operation.kind == Kind::Uncordon) {
+        prepared.told
+            = {Text::tr("Uncordon %1").arg(name), {Text::tr("Uncordon %1").arg(name)}, {}};
+        return prepared;
+    }
+    prepared.patch[u"spec"] = QJsonObject {{u"unschedulable"_s, true}};
+    prepared.told = {cordon, {cordon}, {stays}};
+    if (operation.kind == Kind::Drain) {
+        prepared.told = {Text::tr("Drain %1").arg(name),
+            {cordon,
+                Text::tr("Evict its pods, as their disruption budgets allow; those without a "
+                         "controller stay")},
+            consequencesForWorkloads(seen, {name}) << stays};
+    }
+    return prepared;
+}
+
+Async<Prepared> prepareRestart(LookoutPointer lookout, QString name, std::stop_token stop)
+{
+    const ObservedCastle &seen = lookout->seen;
+    CASTELLO_CO_TRY(cluster, observe(lookout->site, {}, stop));
+    const auto isReady =
+        [&seen](const QString &machine) { // whatever Talos says: its kubelet can end pods
+            return !seen.isDown(machine)
+                && findCondition(seen.kubernetesNode(machine).value(u"status"), u"Ready").isTrue();
+        };
+    QStringList takers = isReady(name) ? seen.machines.keys() : QStringList();
+    takers.removeIf([&](const QString &it) {
+        return !isReady(it) || seen.kubernetesNode(it).value(u"spec")[u"unschedulable"].toBool();
+    });
+    const auto plan = planRestart(cluster->site->castle, cluster->world, name, takers);
+    if (!plan) {
+        co_return std::unexpected(plan.error());
+    }
+    Prepared prepared {.items = seen.machines[name].items, .restart = {*plan, cluster}};
+    prepared.told.title = Text::tr("Restart %1").arg(name);
+    for (const Step &step : plan->steps) {
+        prepared.told.steps << title(step);
+    }
+    if (!seen.isDown(name)) {
+        prepared.told.consequences
+            << Text::tr("While it is down: %1").arg(consequenceOfLosing(seen, {name}));
+    }
+    if (isReady(name) && plan->steps.first().kind != StepKind::CordonAndDrain) {
+        prepared.told.consequences << Text::tr("It is not drained: its pods have nowhere to go.");
+    }
+    co_return prepared;
+}
+
+/// With our mark, so that the deploy that brings it back takes both away.
+Async<Prepared> prepareOutOfService(LookoutPointer lookout, QString name, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(proof, proveDeath(lookout, name, stop));
+    const OperationPlan told {Text::tr("Mark %1 out of service").arg(name),
+        {Text::tr("Cordon %1, and taint it node.kubernetes.io/out-of-service").arg(name)},
+        {proof.words,
+            Text::tr("Its pods end at once and start elsewhere, with their volumes. When it is "
+                     "back, deploy or uncordon it.")},
+        proof.unprovenHost};
+    co_return Prepared {.told = told,
+        .items = lookout->seen.machines[name].items,
+        .target = "/api/v1/nodes/" + percentEncode(name),
+        .patch = cordonPatch(true)};
+}
+
+Async<Prepared> prepareRestore(LookoutPointer lookout, Operation operation, std::stop_token stop)
+{
+    const QString &claim = operation.target;
+    CASTELLO_CO_TRY(order, proposeTakeBack(lookout->site, claim, operation.when, stop));
+    const QString time = QLocale().toString(order.backup.time.toLocalTime(), QLocale::ShortFormat);
+    OperationPlan told {Text::tr("Take %1 back to %2", "claim, time").arg(claim, time),
+        {Text::tr("Restore %1 into a new volume, while its pods run on").arg(order.backup.name),
+            Text::tr("Make the claim anew for that volume, and restart its pods")},
+        {Text::tr("The application no longer sees what was written since. That stays in the volume "
+                  "%1, until you delete it or destroy the castle.")
+                .arg(order.volume.volume)}};
+    if (order.isForeign) {
+        told.consequences << Text::tr(
+            "This backup may come from another cluster that uses the same backup target.");
+    }
+    if (isStrictLocal(order.volume)) {
+        told.consequences << Text::tr(
+            "The new volume has the data locality best-effort instead of strict-local.");
+    }
+    co_return Prepared {
+        .told = told, .items = lookout->seen.itemsIn(claim.section(u'/', 0, 0)), .restore = order};
+}
+
+Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lookout, inspect(site, stop));
+    const ObservedCastle &seen = lookout->seen;
+    const bool isMachine = seen.machines.contains(operation.target);
+    Result<Prepared> prepared;
+    if (!seen.isDeployed()) {
+        prepared = failure(ErrorCode::NotFound, HealthReport().summary());
+    } else if (isMachine && operation.kind == Kind::Scale) {
+        prepared = failure(ErrorCode::InvalidInput,
+            Text::tr(
+                "%1 is a machine; for more or fewer of them, set the count of its group and deploy")
+                .arg(operation.target));
+    } else if (const HostRef host = seen.machines[operation.target].host;
+        isMachine && operation.kind == Kind::Restart && seen.isOffline(host)) {
+        prepared = failure(ErrorCode::Unreachable,
+            Text::tr("Its host %1 is offline.").arg(host.host) + u' '
+                + Text::tr("Bring the host back."));
+    } else if (isMachine && operation.kind == Kind::Restart) {
+        prepared = co_await prepareRestart(lookout, operation.target, stop);
+    } else if (seen.kubernetesTrouble) {
+        prepared = std::unexpected(*seen.kubernetesTrouble);
+    } else if (operation.kind == Kind::Restore) {
+        prepared = co_await prepareRestore(lookout, operation, stop);
+    } else if (operation.kind == Kind::Restart || operation.kind == Kind::Scale) {
+        prepared = findWorkload(seen, operation.target).and_then([&](const Workload &workload) {
+            return prepareForWorkload(seen, workload, operation);
+        });
+    } else if (!isMachine) {
+        prepared = failure(ErrorCode::NotFound,
+            Text::tr("%1 is no machine of this castle; it has: %2")
+                .arg(operation.target, someOf(seen.machines.keys())));
+    } else if (operation.kind == Kind::OutOfService) {
+        prepared = co_await prepareOutOfService(lookout, operation.target, stop);
+    } else {
+        prepared = prepareCordon(seen, operation);
+    }
+    if (prepared) {
+        prepared->lookout = lookout;
+    }
+    co_return prepared;
+}
+
+/// In a journal of its own: that of a deploy which did not end stays as it is.
+Async<void> runRestart(PlannedWorld restart, Say say, std::stop_token stop)
+{
+    const Site &site = *restart.cluster->site;
+    auto journal = Journal::open(site.stateFolder + u"/operations"_s, site.clock.get());
+    if (!journal) {
+        co_return std::unexpected(journal.error());
+    }
+    const RunEventSink sink = [&](const RunEvent &event) {
+        if (event.state == StepState::Running) {
+            const QString step = title(*restart.plan.findStep(event.step));
+            say(event.message.isEmpty() ? step : step + u": "_s + event.message);
+        }
+    };
+    CASTELLO_CO_TRY(
+        outcome, carryOut(restart.cluster, *std::move(journal), restart.plan, sink, stop));
+    for (const auto &[id, error] : outcome.rootFailures) {
+        co_return std::unexpected(Error(error).within(title(*restart.plan.findStep(id))));
+    }
+    if (!outcome.isComplete()) {
+        co_return failure(ErrorCode::Cancelled,
+            Text::tr(
+                "The restart was stopped; restart the machine again, or deploy, to finish it."));
+    }
+    co_return {};
+}
+
+Async<void> runChange(Prepared prepared, Operation operation, Say say, std::stop_token stop)
+{
+    const ClusterPointer cluster = prepared.lookout->cluster;
+    if (const auto lease = othersLease(*cluster, cluster->world.vms)) {
+        co_return refuse(*lease);
+    }
+    if (operation.kind == Kind::Restore) {
+        co_return co_await takeBack(cluster, prepared.restore, say, stop);
+    }
+    const KubernetesClient kubernetes = *cluster->kubernetes(); // it has answered
+    say(prepared.told.steps.first());
+    CASTELLO_CO_CHECK(patchKubernetes(kubernetes.route(), prepared.target, prepared.patch, stop));
+    if (operation.kind == Kind::OutOfService || operation.kind == Kind::Uncordon) {
+        CASTELLO_CO_CHECK(setOutOfService(
+            kubernetes.objects(), operation.target, operation.kind == Kind::OutOfService, stop));
+    }
+    if (operation.kind == Kind::Drain) {
+        const std::function<void(DrainProgress)> progress = [&say](const DrainProgress &drain) {
+            say(drain.blockedPod.isEmpty()
+                    ? Text::tr("%n pod(s) left to evict", nullptr, drain.remaining)
+                    : Text::tr("%1 cannot be evicted yet: %2").arg(drain.blockedPod, drain.reason));
+        };
+        CASTELLO_CO_CHECK(kubernetes.drain(operation.target,
+            DrainScope::WhatMovesOn,
+            cluster->clock,
+            rowOf(StepKind::CordonAndDrain).deadline,
+            progress,
+            stop));
+    }
+    co_return {};
+}
+
+} // namespace
+
+Async<OperationPlan> planOperation(SitePointer site, Operation operation, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(prepared, prepareOperation(site, operation, stop));
+    co_return prepared.told;
+}
+
+OperationWorkflow::OperationWorkflow(
+    const SitePointer &site, Operation operation, std::optional<OperationPlan> confirmed)
+    : Workflow({site})
+    , m_operation(std::move(operation))
+    , m_confirmed(std::move(confirmed))
+{ }
+
+bool OperationWorkflow::exceedsConfirmation() const
+{
+    return m_confirmed && m_confirmed != told;
+}
+
+Async<void> OperationWorkflow::propose()
+{
+    CASTELLO_CO_TRY(prepared, prepareOperation(m_sites.first(), m_operation, m_stop));
+    m_prepared = std::make_shared<Prepared>(prepared);
+    told = prepared.told;
+    co_return {};
+}
+
+Result<void> OperationWorkflow::requireAllowed() const
+{
+    if (!told.unprovenHost.isEmpty() && !m_operation.isHostOff) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("nothing proves that %1 is off, and nothing was done. If you have seen that "
+                     "it has no power, say so with --host-is-off")
+                .arg(told.unprovenHost));
+    }
+    return {};
+}
+
+Async<bool> OperationWorkflow::run()
+{
+    const Prepared &prepared = *m_prepared;
+    const QDateTime begun = m_sites.first()->now();
+    Result<void> done;
+    if (prepared.restart.cluster) {
+        done = co_await runRestart(prepared.restart, m_view.say, m_stop);
+    } else {
+        done = co_await runChange(prepared, m_operation, m_view.say, m_stop);
+    }
+    prepared.lookout->records.keepEvents(
+        {{QUuid::createUuid().toString(QUuid::WithoutBraces),
+            begun,
+            CastleEvent::Source::Castello,
+            !done,
+            m_operation.target,
+            prepared.items,
+            u"Operation"_s,
+            done ? told.title : told.title + u": "_s + quoted(done.error().toString())}},
+        begun);
+    co_return done.transform([] { return true; });
+}
+
+Async<void> performOperation(
+    SitePointer site, Operation operation, OperationPlan agreed, Say say, std::stop_token stop)
+{
+    OperationWorkflow workflow(site, operation, agreed);
+    const WorkflowView view {.say = say};
+    CASTELLO_CO_CHECK(workflow.perform(view, stop));
+    co_return {};
+}
+
+} // namespace castello
