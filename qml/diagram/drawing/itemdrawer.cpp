@@ -127,8 +127,9 @@ void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
     const QRectF whole = room;
     if (look.mark != Mark::None) {
         const double side = std::min(atLeast(9, 12), 20.0);
+        // The mark grows around its centre, which keeps it clear of the name.
         const QPointF center(
-            room.right() - 8 - side / 2, m_isDetailed ? room.center().y() - 10 : room.center().y());
+            room.right() - 14, m_isDetailed ? room.center().y() - 10 : room.center().y());
         drawMark(m_surface,
             look.mark,
             m_colors.tone(look.tone),

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "qml/diagram/drawing/itemdrawer.h"
+
+#include <QTest>
+
+namespace tst_itemdrawer {
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Records where the text ends and where the round state mark begins.
+struct MeasuringSurface : Surface
+{
+    void box(const QRectF &area, double radius, const QColor &, const Stroke &) override
+    {
+        if (qFuzzyCompare(2 * radius, area.width())) {
+            discLeft = area.left();
+        }
+    }
+    void text(const QRectF &room,
+        const QString &text,
+        Lettering lettering,
+        const QColor &,
+        Qt::AlignmentFlag) override
+    {
+        textRight = std::max(textRight, room.left() + textWidth(text, lettering));
+    }
+    void line(const QList<QPointF> &, const Stroke &) override { }
+    void shape(const QPainterPath &, const QColor &, const Stroke &) override { }
+    void icon(const QRectF &, const QString &, const QColor &) override { }
+
+    double discLeft = 0;
+    double textRight = 0;
+};
+
+} // namespace
+
+class TestItemDrawer : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void aNameStaysClearOfItsStateMark()
+    {
+        CanvasItem card;
+        card.shape = CanvasLook::Shape::Machine;
+        card.title = u"controlplane-1"_s;
+        card.state = ItemState::Running;
+        card.area = QRectF(0, 0, 190, kCardHeight);
+        for (const double zoom : {0.4, 0.47, 0.55}) {
+            MeasuringSurface surface;
+            const DrawOptions options {.zoom = zoom};
+            ItemDrawer(surface, options).draw(card);
+            QVERIFY(surface.textRight > 0);
+            QCOMPARE_GE((surface.discLeft - surface.textRight) * zoom, 1.5);
+        }
+    }
+};
+
+QTEST_MAIN(TestItemDrawer)
+
+} // namespace tst_itemdrawer
+
+#include "tst_itemdrawer.moc"
