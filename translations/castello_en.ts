@@ -3029,7 +3029,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a new one, so no VM that lives is the castle&apos;s; see the command “adopt”, or where Castello made them, set the id from their notes</source>
+        <source>a new one, so no existing VM belongs to this cluster; see the command “adopt”, or where Castello made them, set the id from their notes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -15613,7 +15613,7 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; the move command brings the data here</source>
+        <source>the data is stored in another cluster, according to %1, and this deploy creates a second cluster. Choose the target with --provider, or transfer the data with the move command</source>
         <translation type="unfinished"></translation>
     </message>
     <message>

@@ -3033,7 +3033,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>senza di essi un deploy crea un altro cluster; importali con il comando “secrets import”</translation>
     </message>
     <message>
-        <source>a new one, so no VM that lives is the castle&apos;s; see the command “adopt”, or where Castello made them, set the id from their notes</source>
+        <source>a new one, so no existing VM belongs to this cluster; see the command “adopt”, or where Castello made them, set the id from their notes</source>
         <translation>uno nuovo, quindi nessuna VM esistente appartiene al castello; vedi il comando “adopt” oppure, se le ha create Castello, imposta l&apos;id dalle loro note</translation>
     </message>
 </context>
@@ -15630,7 +15630,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Rimuovi il cordon</translation>
     </message>
     <message>
-        <source>the castle&apos;s data lives in another cluster, as %1 says, and this deploy makes a second one. --provider chooses the place; the move command brings the data here</source>
+        <source>the data is stored in another cluster, according to %1, and this deploy creates a second cluster. Choose the target with --provider, or transfer the data with the move command</source>
         <translation>secondo %1 i dati del castello sono in un altro cluster, e questo deploy ne crea un secondo. --provider sceglie il luogo; il comando move porta qui i dati</translation>
     </message>
     <message>

@@ -167,7 +167,7 @@ void settleSettings(Assembly &assembly)
     assembly.assume(u"metadata.id"_s,
         {},
         ImportText::tr(
-            "a new one, so no VM that lives is the castle's; see the command “adopt”, or "
+            "a new one, so no existing VM belongs to this cluster; see the command “adopt”, or "
             "where Castello made them, set the id from their notes"));
     castle.versions = usualVersions();
     settleTalos(assembly);

@@ -293,7 +293,7 @@ private Q_SLOTS:
         QCOMPARE(stage.move({}, kCloud), QString());
         stage.at({});
         CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.noteTexts().join(u'\n'),
-            u"lives in another cluster, as at-cloud/bootstrap/volumes.yaml says");
+            u"stored in another cluster, according to at-cloud/bootstrap/volumes.yaml");
     }
 
     void aHintNamesTheReplicasOwnList()
