@@ -15,7 +15,7 @@ namespace {
 bool isMissing(int code, const QString &words)
 {
     return code == GIT_ENOTFOUND || words.contains("not found"_L1, Qt::CaseInsensitive)
-        || words.contains("404"_L1);
+        || words.contains("404"_L1) || words.contains("does not appear to be a git repository"_L1);
 }
 
 /// Not every refusal comes with a code: a token that may only read, a key that may not push.
@@ -37,8 +37,9 @@ bool isMoved(int code, const QString &words)
 QString lastWords()
 {
     const git_error *error = git_error_last();
-    return error != nullptr && error->klass != GIT_ERROR_NONE ? QString::fromUtf8(error->message)
-                                                              : QString();
+    return error != nullptr && error->klass != GIT_ERROR_NONE
+        ? QString::fromUtf8(error->message).trimmed()
+        : QString();
 }
 
 std::unexpected<Error> copyFailure(const QString &folder)

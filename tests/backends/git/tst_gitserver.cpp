@@ -20,6 +20,7 @@ private Q_SLOTS:
     void opensOurKeys();
     void bringsFilesOverSsh();
     void isRefusedWithoutItsKey();
+    void namesAMissingRepository();
     void refusesAnUnknownServer();
     void canBeCancelled();
 
@@ -65,6 +66,13 @@ void TestGitServer::bringsFilesOverSsh()
     const GitCopy others = copy(u"others"_s);
     QCOMPARE(await(fetchBranch(others, {})).value_or(QString()), update->after);
     QCOMPARE(readBranchFile(others, u"a.yaml"_s).value().value(), "a: 1\n");
+}
+
+void TestGitServer::namesAMissingRepository()
+{
+    GitCopy missing = copy(u"missing"_s);
+    missing.remote.url += u"-typo"_s;
+    QCOMPARE(await(fetchBranch(missing, {})).error().code, ErrorCode::NotFound);
 }
 
 void TestGitServer::isRefusedWithoutItsKey()
