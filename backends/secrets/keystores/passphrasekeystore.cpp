@@ -79,11 +79,15 @@ private:
         if (!*file) {
             return YamlValue::mapping();
         }
-        const auto text = decryptWithPassphrase(**file, m_passphrase);
+        const auto text
+            = *file == m_ciphertext ? m_plaintext : decryptWithPassphrase(**file, m_passphrase);
         if (!text) {
             m_passphrase = Secret();
+            m_ciphertext.reset();
             return std::unexpected(Error(text.error()).within(m_path));
         }
+        m_ciphertext = *file;
+        m_plaintext = *text;
         const auto entries = readYaml(text->reveal());
         if (!entries || !entries->isMapping()) {
             return failure(ErrorCode::InvalidInput,
@@ -98,6 +102,9 @@ private:
     const int m_workFactor;
     std::mutex m_mutex;
     Secret m_passphrase;
+    /// The file as it was last decrypted. While it is the same, a read needs no key derivation.
+    std::optional<QByteArray> m_ciphertext;
+    Secret m_plaintext;
 };
 
 namespace {

@@ -49,6 +49,7 @@ private Q_SLOTS:
     void passphraseFileKeepsEntries();
     void passphraseFileIsAgeAndPrivate();
     void wrongPassphraseSaysSo();
+    void readsWhatAnotherProgramWrote();
     void asksOnceAndOnlyWhenNeeded();
     void refusedPassphraseIsTheError();
     void brokenFileIsNotOverwritten();
@@ -135,6 +136,16 @@ void TestKeyStores::wrongPassphraseSaysSo()
     QVERIFY(!read.error().toString().contains(u"barley"_s));
     QVERIFY(!QCoro::waitFor(other.write(u"proxmox"_s, Secret("x"_ba))).has_value());
     QCOMPARE(readAll(m_path), before);
+}
+
+void TestKeyStores::readsWhatAnotherProgramWrote()
+{
+    PassphraseKeyStore reader(m_path, answer("open sesame"), kQuick);
+    PassphraseKeyStore writer(m_path, answer("open sesame"), kQuick);
+    for (const char *value : {"one", "two"}) {
+        QVERIFY(QCoro::waitFor(writer.write(u"proxmox"_s, Secret(value))));
+        QCOMPARE(QCoro::waitFor(reader.read(u"proxmox"_s)).value().value().reveal(), value);
+    }
 }
 
 void TestKeyStores::asksOnceAndOnlyWhenNeeded()
