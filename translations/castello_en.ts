@@ -1178,10 +1178,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Export…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Saves the diagram as SVG, PNG or PDF</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1227,6 +1223,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>The diagram was copied as an image.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1403,15 +1403,15 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The lab plays no drills in a cloud.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Wait for the run to end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1712,19 +1712,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copies the text shown</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Save as…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Saves the text shown in a file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open files</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1733,18 +1721,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>What is shown of the file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Difference to disk</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Difference to last deploy</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -1761,6 +1737,30 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Reveal &amp;secrets…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies the text shown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saves the text shown in a file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Difference to disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Difference to last deploy</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3146,10 +3146,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Takes %1 out of the castle; can be undone</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3175,6 +3171,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3972,10 +3972,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a volume in Health</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 has no backup. Backups, from the palette, makes them by schedule.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3993,6 +3989,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>%1 has &amp;no power: go on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a volume in Health</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4074,10 +4074,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Canvas</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Go to %1</source>
         <comment>a panel</comment>
         <translation type="unfinished"></translation>
@@ -4086,15 +4082,19 @@ Click to add it, or drag it onto the canvas.</source>
         <source>Shows the panel %1 and moves the keyboard there</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::PassphrasePrompt</name>
     <message>
-        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
+        <source>no passphrase was given</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no passphrase was given</source>
+        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5124,10 +5124,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Deploy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Plans, asks, and deploys the castle as drawn</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5191,14 +5187,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Key file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The credentials are in an encrypted file. Its passphrase:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>A run is in progress</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5220,10 +5208,6 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Reset the la&amp;b…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Choose the lab as provider first</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5288,6 +5272,22 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>The castle has no cloud: add one from the palette</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The credentials are in an encrypted file. Its passphrase:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the lab as provider first</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5850,11 +5850,6 @@ After: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Providers</source>
-        <comment>status bar</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5929,6 +5924,11 @@ After: %2</source>
     </message>
     <message>
         <source>refreshing…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <comment>status bar</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10767,10 +10767,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The next deploy brings this line</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -10780,10 +10776,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>No difference: %1 is as shown here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No difference: this is what was deployed last.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -13155,10 +13147,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>no machine answers and their configs have changed, so nobody knows which Kubernetes %1 must begin with; start the VMs, or deploy without the new machine first</source>
         <translation type="unfinished"></translation>
     </message>
@@ -13932,14 +13920,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>%1 cannot be started; is it installed?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “%1” writes it to %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -15720,6 +15700,429 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>If it can never start again, destroy its VM and recover again. Otherwise start it, so that etcd finds its majority</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Access token for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S3 keys for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>API token of the DNS provider, with permission to edit records</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Webhook URL for Flux alerts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Login for the registry %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Variable %1 of the application %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Helm values must be one YAML document. Remove the line “---”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) without a backup</source>
+        <translation>
+            <numerusform>%n volume without a backup</numerusform>
+            <numerusform>%n volumes without a backup</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>backup %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) shut down for good</source>
+        <translation>
+            <numerusform>%n node shuts down for good</numerusform>
+            <numerusform>%n nodes shut down for good</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All applications stop.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>reboots</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes components restart, but no node does.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No running node is restarted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) are recreated</source>
+        <translation>
+            <numerusform>%n node is recreated</numerusform>
+            <numerusform>%n nodes are recreated</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>One node is down at a time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Some nodes reboot more than once.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Applications with one pod may be briefly down: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) reboot</source>
+        <translation>
+            <numerusform>%n node reboots</numerusform>
+            <numerusform>%n nodes reboot</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The disks of %n machine(s) are deleted</source>
+        <translation>
+            <numerusform>The disks of %n machine are deleted</numerusform>
+            <numerusform>The disks of %n machines are deleted</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Every Longhorn volume is deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn is uninstalled.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) lose data</source>
+        <translation>
+            <numerusform>%n volume loses data</numerusform>
+            <numerusform>%n volumes lose data</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Data that is not in a backup is lost: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>impact</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn did not report which volumes they hold.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A Helm chart may delete its PVCs when it is removed: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>data loss</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No disk or volume is deleted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) are backed up first.</source>
+        <translation>
+            <numerusform>%n volume is backed up first.</numerusform>
+            <numerusform>%n volumes are backed up first.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Data that is stored only on these disks is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ports 80 and 443 of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing stays reachable</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello does not change your DNS records or port forwarding.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On the internet: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On your network: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer has no record of the last deploy to compare with.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello cannot tell what these Helm charts expose: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To restrict them, set “access” of the provider.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes and Talos APIs are open to the internet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new endpoint(s)</source>
+        <translation>
+            <numerusform>%n new endpoint</numerusform>
+            <numerusform>%n new endpoints</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No new host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API accepts only the addresses in “access”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Kubernetes API is at %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machine is added.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The new machines use %1 vCPU and %2 of memory.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No cloud cost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machines&apos; CPU, memory and disk space become free.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s cloud charges end</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backups in a bucket stay, and are still charged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The whole cluster costs %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>About $%1 a month</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reboots</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Data loss</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Exposure</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The applications are down until the target runs them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server of %1 sent an invalid SSH key. Check the URL.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server of %1 already has a trusted key. To replace it, edit %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: this computer does not know the server&apos;s SSH key yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: read and write access.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set up the age key and the Git repositories first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key has not been created yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds no private key. Delete the file, and create the key again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The repository accepts the key %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the public key to %1 as a deploy key with write access.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the public key to %1 as a read-only deploy key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Infrastructure</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key store already has an age key. It was not replaced, because your castles&apos; secrets need it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds no age key. Choose a file that Castello or age-keygen wrote.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The age key was not saved in %1, because that folder holds the secrets that it decrypts. Choose another drive or folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key store has no age key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 holds another age key and was not replaced. Choose another name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The age key could not be read back from %1. Choose another drive.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key store has no credentials for %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 accepts the credentials.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 accepts the credentials, and the preflight checks pass.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing answers at the addresses that the next deploy takes. Keep them out of your DHCP range.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stored in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle&apos;s secrets are not encrypted for your key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Verified on %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a backup, losing this computer means losing the cluster&apos;s secrets.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs its own age key to decrypt the applications&apos; secrets.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: saved, not tested.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: the saved value has the wrong format.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect to the server first, so that the scan can leave out the cluster&apos;s own machines.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The next deploy brings this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No difference: this is what was deployed last.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -16075,28 +16478,11 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Preview</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <comment>panel</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Next problem</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Shows the next problem, and its item on the canvas</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Problems (%1)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Shows or hides the panel %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -16120,15 +16506,32 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>Failure drills</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <comment>panel</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Problems (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows or hides the panel %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>Open or fold the &amp;bottom panels</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Folds the panels below the canvas to their tabs, or opens them again</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Failure drills</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -1180,10 +1180,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Omette gli indirizzi e i nomi di host e repository dai diagrammi esportati</translation>
     </message>
     <message>
-        <source>&amp;Export…</source>
-        <translation>&amp;Esporta…</translation>
-    </message>
-    <message>
         <source>Saves the diagram as SVG, PNG or PDF</source>
         <translation>Salva il diagramma come SVG, PNG o PDF</translation>
     </message>
@@ -1230,6 +1226,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>The diagram was copied as an image.</source>
         <translation>Il diagramma è stato copiato come immagine.</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>&amp;Esporta…</translation>
     </message>
 </context>
 <context>
@@ -1405,16 +1405,16 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Perdi etcd e recupera</translation>
     </message>
     <message>
-        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
-        <translation>Le esercitazioni si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
-    </message>
-    <message>
         <source>The lab plays no drills in a cloud.</source>
         <translation>Il lab non svolge esercitazioni in un cloud.</translation>
     </message>
     <message>
         <source>Wait for the run to end</source>
         <translation>Attendi la fine dell&apos;esecuzione</translation>
+    </message>
+    <message>
+        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
+        <translation>Le esercitazioni si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
     </message>
 </context>
 <context>
@@ -1714,20 +1714,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Copia</translation>
     </message>
     <message>
-        <source>Copies the text shown</source>
-        <translation>Copia il testo mostrato</translation>
-    </message>
-    <message>
         <source>Save as…</source>
         <translation>Salva con nome…</translation>
-    </message>
-    <message>
-        <source>Saves the text shown in a file</source>
-        <translation>Salva il testo mostrato in un file</translation>
-    </message>
-    <message>
-        <source>Open files</source>
-        <translation>File aperti</translation>
     </message>
     <message>
         <source>Text of the file</source>
@@ -1736,18 +1724,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>What is shown of the file</source>
         <translation>Che cosa viene mostrato del file</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>File</translation>
-    </message>
-    <message>
-        <source>Difference to disk</source>
-        <translation>Differenza rispetto al disco</translation>
-    </message>
-    <message>
-        <source>Difference to last deploy</source>
-        <translation>Differenza rispetto all&apos;ultimo deploy</translation>
     </message>
     <message>
         <source>Puts the placeholders back</source>
@@ -1764,6 +1740,30 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Reveal &amp;secrets…</source>
         <translation>Rivela i &amp;segreti…</translation>
+    </message>
+    <message>
+        <source>Copies the text shown</source>
+        <translation>Copia il testo mostrato</translation>
+    </message>
+    <message>
+        <source>Saves the text shown in a file</source>
+        <translation>Salva il testo mostrato in un file</translation>
+    </message>
+    <message>
+        <source>Open files</source>
+        <translation>File aperti</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>File</translation>
+    </message>
+    <message>
+        <source>Difference to disk</source>
+        <translation>Differenza rispetto al disco</translation>
+    </message>
+    <message>
+        <source>Difference to last deploy</source>
+        <translation>Differenza rispetto all&apos;ultimo deploy</translation>
     </message>
 </context>
 <context>
@@ -3150,10 +3150,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>D&amp;uplica</translation>
     </message>
     <message>
-        <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
-        <translation>Al momento il testo del castello non è leggibile. Correggilo nella vista testo, poi riprendi qui le modifiche.</translation>
-    </message>
-    <message>
         <source>Takes %1 out of the castle; can be undone</source>
         <translation>Toglie %1 dal castello; si può annullare</translation>
     </message>
@@ -3180,6 +3176,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Health</source>
         <translation>Salute</translation>
+    </message>
+    <message>
+        <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
+        <translation>Al momento il testo del castello non è leggibile. Correggilo nella vista testo, poi riprendi qui le modifiche.</translation>
     </message>
 </context>
 <context>
@@ -3976,10 +3976,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Riporta il volume a uno dei suoi backup</translation>
     </message>
     <message>
-        <source>Select a volume in Health</source>
-        <translation>Seleziona un volume in Salute</translation>
-    </message>
-    <message>
         <source>%1 has no backup. Backups, from the palette, makes them by schedule.</source>
         <translation>%1 non ha backup. Il componente Backup, nella tavolozza, li esegue periodicamente.</translation>
     </message>
@@ -3998,6 +3994,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>%1 has &amp;no power: go on</source>
         <translation>%1 è &amp;senza corrente: prosegui</translation>
+    </message>
+    <message>
+        <source>Select a volume in Health</source>
+        <translation>Seleziona un volume in Salute</translation>
     </message>
 </context>
 <context>
@@ -4080,10 +4080,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Porta la tastiera alla parte precedente della finestra</translation>
     </message>
     <message>
-        <source>Canvas</source>
-        <translation>Canvas</translation>
-    </message>
-    <message>
         <source>Go to %1</source>
         <comment>a panel</comment>
         <translation>Vai a %1</translation>
@@ -4092,16 +4088,20 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>Shows the panel %1 and moves the keyboard there</source>
         <translation>Mostra il pannello %1 e vi porta la tastiera</translation>
     </message>
+    <message>
+        <source>Canvas</source>
+        <translation>Canvas</translation>
+    </message>
 </context>
 <context>
     <name>castello::PassphrasePrompt</name>
     <message>
-        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
-        <translation>il file delle chiavi non esiste; scegli un altro archivio delle chiavi nelle impostazioni, o crea il file con “castello secret set NAME --keys file:PATH”</translation>
-    </message>
-    <message>
         <source>no passphrase was given</source>
         <translation>non è stata inserita alcuna passphrase</translation>
+    </message>
+    <message>
+        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
+        <translation>il file delle chiavi non esiste; scegli un altro archivio delle chiavi nelle impostazioni, o crea il file con “castello secret set NAME --keys file:PATH”</translation>
     </message>
 </context>
 <context>
@@ -5130,10 +5130,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Mostra che cosa farebbe un deploy, senza eseguirlo</translation>
     </message>
     <message>
-        <source>&amp;Deploy</source>
-        <translation>&amp;Deploy</translation>
-    </message>
-    <message>
         <source>Plans, asks, and deploys the castle as drawn</source>
         <translation>Pianifica, chiede conferma ed esegue il deploy del castello disegnato</translation>
     </message>
@@ -5197,14 +5193,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Nulla è in esecuzione</translation>
     </message>
     <message>
-        <source>Key file</source>
-        <translation>File delle chiavi</translation>
-    </message>
-    <message>
-        <source>The credentials are in an encrypted file. Its passphrase:</source>
-        <translation>Le credenziali sono in un file cifrato. La sua passphrase:</translation>
-    </message>
-    <message>
         <source>A run is in progress</source>
         <translation>Un&apos;esecuzione è in corso</translation>
     </message>
@@ -5227,10 +5215,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Reset the la&amp;b…</source>
         <translation>Azzera il la&amp;b…</translation>
-    </message>
-    <message>
-        <source>Choose the lab as provider first</source>
-        <translation>Prima scegli il lab come provider</translation>
     </message>
     <message>
         <source>No lab runs; a rehearsal starts it</source>
@@ -5295,6 +5279,22 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>The castle has no cloud: add one from the palette</source>
         <translation>Il castello non ha un cloud: aggiungine uno dalla tavolozza</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>&amp;Deploy</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>File delle chiavi</translation>
+    </message>
+    <message>
+        <source>The credentials are in an encrypted file. Its passphrase:</source>
+        <translation>Le credenziali sono in un file cifrato. La sua passphrase:</translation>
+    </message>
+    <message>
+        <source>Choose the lab as provider first</source>
+        <translation>Prima scegli il lab come provider</translation>
     </message>
 </context>
 <context>
@@ -5857,11 +5857,6 @@ Dopo: %2</translation>
         <translation>Lab</translation>
     </message>
     <message>
-        <source>Providers</source>
-        <comment>status bar</comment>
-        <translation>Provider</translation>
-    </message>
-    <message>
         <source>not checked yet</source>
         <translation>non ancora verificato</translation>
     </message>
@@ -5937,6 +5932,11 @@ Dopo: %2</translation>
     <message>
         <source>refreshing…</source>
         <translation>aggiornamento…</translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <comment>status bar</comment>
+        <translation>Provider</translation>
     </message>
 </context>
 <context>
@@ -10807,10 +10807,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>nota</translation>
     </message>
     <message>
-        <source>The next deploy brings this line</source>
-        <translation>Questa riga arriva con il prossimo deploy</translation>
-    </message>
-    <message>
         <source>The castle was never saved, so there is nothing on disk to compare with. Save it first.</source>
         <translation>Il castello non è mai stato salvato, quindi su disco non c&apos;è nulla con cui confrontarlo. Salvalo prima.</translation>
     </message>
@@ -10821,10 +10817,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>No difference: %1 is as shown here.</source>
         <translation>Nessuna differenza: %1 è come mostrato qui.</translation>
-    </message>
-    <message>
-        <source>No difference: this is what was deployed last.</source>
-        <translation>Nessuna differenza: corrisponde all&apos;ultimo deploy.</translation>
     </message>
     <message>
         <source>The castle no longer gives this file.</source>
@@ -13001,10 +12993,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>non è stato possibile scrivere l&apos;output del comando, che è incompleto; il disco è pieno?</translation>
     </message>
     <message>
-        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
-        <translation>Non c&apos;è un deploy fatto da questo computer con cui confrontare. Dopo un deploy, qui compare ciò che è cambiato da allora.</translation>
-    </message>
-    <message>
         <source>A drill begins with everything up; see Health for what is not.</source>
         <translation>Un&apos;esercitazione comincia con tutto attivo; vedi in Salute che cosa non lo è.</translation>
     </message>
@@ -13974,14 +13962,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>%1 cannot be started; is it installed?</source>
         <translation>Impossibile avviare %1; è installato?</translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
-        <translation>Non è ancora su disco. “%1” lo scrive, cifrato, in %2.</translation>
-    </message>
-    <message>
-        <source>Not on disk yet. “%1” writes it to %2.</source>
-        <translation>Non è ancora su disco. “%1” lo scrive in %2.</translation>
     </message>
     <message>
         <source>Availability zone</source>
@@ -15737,6 +15717,429 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>If it can never start again, destroy its VM and recover again. Otherwise start it, so that etcd finds its majority</source>
         <translation>Se non potrà più avviarsi, distruggi la sua VM e ripeti il ripristino. Altrimenti avviala, così etcd ritrova la maggioranza</translation>
     </message>
+    <message>
+        <source>Access token for %1</source>
+        <translation>Token di accesso per %1</translation>
+    </message>
+    <message>
+        <source>S3 keys for %1</source>
+        <translation>Chiavi S3 per %1</translation>
+    </message>
+    <message>
+        <source>API token of the DNS provider, with permission to edit records</source>
+        <translation>Token API del provider DNS, con il permesso di modificare i record</translation>
+    </message>
+    <message>
+        <source>Webhook URL for Flux alerts</source>
+        <translation>URL del webhook per gli avvisi di Flux</translation>
+    </message>
+    <message>
+        <source>Login for the registry %1</source>
+        <translation>Credenziali per il registry %1</translation>
+    </message>
+    <message>
+        <source>Variable %1 of the application %2</source>
+        <translation>Variabile %1 dell&apos;applicazione %2</translation>
+    </message>
+    <message>
+        <source>Helm values must be one YAML document. Remove the line “---”.</source>
+        <translation>I valori Helm devono essere un solo documento YAML. Rimuovi la riga «---».</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>Modifica %1</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 fa</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) without a backup</source>
+        <translation>
+            <numerusform>%n volume senza backup</numerusform>
+            <numerusform>%n volumi senza backup</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>backup %1</source>
+        <translation>backup: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) shut down for good</source>
+        <translation>
+            <numerusform>%n nodo spento definitivamente</numerusform>
+            <numerusform>%n nodi spenti definitivamente</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All applications stop.</source>
+        <translation>Tutte le applicazioni si fermano.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>reboots</comment>
+        <translation>Nessuno</translation>
+    </message>
+    <message>
+        <source>The Kubernetes components restart, but no node does.</source>
+        <translation>I componenti di Kubernetes si riavviano, i nodi no.</translation>
+    </message>
+    <message>
+        <source>No running node is restarted.</source>
+        <translation>Nessun nodo in esecuzione viene riavviato.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) are recreated</source>
+        <translation>
+            <numerusform>%n nodo viene ricreato</numerusform>
+            <numerusform>%n nodi vengono ricreati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>One node is down at a time.</source>
+        <translation>È fermo un solo nodo alla volta.</translation>
+    </message>
+    <message>
+        <source>Some nodes reboot more than once.</source>
+        <translation>Alcuni nodi si riavviano più di una volta.</translation>
+    </message>
+    <message>
+        <source>Applications with one pod may be briefly down: %1.</source>
+        <translation>Le applicazioni con un solo pod possono fermarsi per poco: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) reboot</source>
+        <translation>
+            <numerusform>%n nodo si riavvia</numerusform>
+            <numerusform>%n nodi si riavviano</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The disks of %n machine(s) are deleted</source>
+        <translation>
+            <numerusform>I dischi di %n macchina vengono eliminati</numerusform>
+            <numerusform>I dischi di %n macchine vengono eliminati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Every Longhorn volume is deleted</source>
+        <translation>Tutti i volumi Longhorn vengono eliminati</translation>
+    </message>
+    <message>
+        <source>Longhorn is uninstalled.</source>
+        <translation>Longhorn viene disinstallato.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) lose data</source>
+        <translation>
+            <numerusform>%n volume perde dati</numerusform>
+            <numerusform>%n volumi perdono dati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Data that is not in a backup is lost: %1.</source>
+        <translation>I dati che non sono in un backup vanno persi: %1.</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>impact</comment>
+        <translation>Non determinabile</translation>
+    </message>
+    <message>
+        <source>Longhorn did not report which volumes they hold.</source>
+        <translation>Longhorn non ha indicato quali volumi contengono.</translation>
+    </message>
+    <message>
+        <source>A Helm chart may delete its PVCs when it is removed: %1.</source>
+        <translation>Un chart Helm può eliminare i suoi PVC quando viene rimosso: %1.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>data loss</comment>
+        <translation>Nessuna</translation>
+    </message>
+    <message>
+        <source>No disk or volume is deleted.</source>
+        <translation>Nessun disco o volume viene eliminato.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) are backed up first.</source>
+        <translation>
+            <numerusform>Prima viene eseguito il backup di %n volume.</numerusform>
+            <numerusform>Prima viene eseguito il backup di %n volumi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Data that is stored only on these disks is lost.</source>
+        <translation>I dati presenti solo su questi dischi vanno persi.</translation>
+    </message>
+    <message>
+        <source>ports 80 and 443 of %1</source>
+        <translation>porte 80 e 443 di %1</translation>
+    </message>
+    <message>
+        <source>Nothing stays reachable</source>
+        <translation>Nulla resta raggiungibile</translation>
+    </message>
+    <message>
+        <source>Castello does not change your DNS records or port forwarding.</source>
+        <translation>Castello non modifica i tuoi record DNS né l&apos;inoltro delle porte.</translation>
+    </message>
+    <message>
+        <source>On the internet: %1.</source>
+        <translation>Su Internet: %1.</translation>
+    </message>
+    <message>
+        <source>On your network: %1.</source>
+        <translation>Nella tua rete: %1.</translation>
+    </message>
+    <message>
+        <source>This computer has no record of the last deploy to compare with.</source>
+        <translation>Questo computer non ha i dati dell&apos;ultimo deploy per il confronto.</translation>
+    </message>
+    <message>
+        <source>Castello cannot tell what these Helm charts expose: %1.</source>
+        <translation>Castello non può stabilire che cosa espongono questi chart Helm: %1.</translation>
+    </message>
+    <message>
+        <source>To restrict them, set “access” of the provider.</source>
+        <translation>Per limitarle, imposta «access» nel provider.</translation>
+    </message>
+    <message>
+        <source>The Kubernetes and Talos APIs are open to the internet</source>
+        <translation>Le API di Kubernetes e Talos sono aperte a Internet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new endpoint(s)</source>
+        <translation>
+            <numerusform>%n nuovo endpoint</numerusform>
+            <numerusform>%n nuovi endpoint</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No new host names</source>
+        <translation>Nessun nuovo nome host</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API accepts only the addresses in “access”.</source>
+        <translation>L&apos;API di Kubernetes accetta solo gli indirizzi in «access».</translation>
+    </message>
+    <message>
+        <source>The Kubernetes API is at %1.</source>
+        <translation>L&apos;API di Kubernetes è su %1.</translation>
+    </message>
+    <message>
+        <source>No machine is added.</source>
+        <translation>Non viene aggiunta nessuna macchina.</translation>
+    </message>
+    <message>
+        <source>The new machines use %1 vCPU and %2 of memory.</source>
+        <translation>Le nuove macchine usano %1 vCPU e %2 di memoria.</translation>
+    </message>
+    <message>
+        <source>No cloud cost</source>
+        <translation>Nessun costo cloud</translation>
+    </message>
+    <message>
+        <source>The machines&apos; CPU, memory and disk space become free.</source>
+        <translation>CPU, memoria e spazio su disco delle macchine tornano liberi.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s cloud charges end</source>
+        <translation>I costi cloud del cluster terminano</translation>
+    </message>
+    <message>
+        <source>Backups in a bucket stay, and are still charged.</source>
+        <translation>I backup in un bucket restano e continuano a essere addebitati.</translation>
+    </message>
+    <message>
+        <source>The whole cluster costs %1.</source>
+        <translation>L&apos;intero cluster costa %1.</translation>
+    </message>
+    <message>
+        <source>About $%1 a month</source>
+        <translation>Circa %1 $ al mese</translation>
+    </message>
+    <message>
+        <source>Reboots</source>
+        <translation>Riavvii</translation>
+    </message>
+    <message>
+        <source>Data loss</source>
+        <translation>Perdita di dati</translation>
+    </message>
+    <message>
+        <source>Exposure</source>
+        <translation>Esposizione</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Costo</translation>
+    </message>
+    <message>
+        <source>The applications are down until the target runs them.</source>
+        <translation>Le applicazioni restano ferme finché non partono sulla destinazione.</translation>
+    </message>
+    <message>
+        <source>The server of %1 sent an invalid SSH key. Check the URL.</source>
+        <translation>Il server di %1 ha inviato una chiave SSH non valida. Controlla l&apos;URL.</translation>
+    </message>
+    <message>
+        <source>The server of %1 already has a trusted key. To replace it, edit %2.</source>
+        <translation>Il server di %1 ha già una chiave attendibile. Per sostituirla, modifica %2.</translation>
+    </message>
+    <message>
+        <source>%1: this computer does not know the server&apos;s SSH key yet.</source>
+        <translation>%1: questo computer non conosce ancora la chiave SSH del server.</translation>
+    </message>
+    <message>
+        <source>%1: read and write access.</source>
+        <translation>%1: accesso in lettura e scrittura.</translation>
+    </message>
+    <message>
+        <source>Set up the age key and the Git repositories first.</source>
+        <translation>Configura prima la chiave age e i repository Git.</translation>
+    </message>
+    <message>
+        <source>The key has not been created yet.</source>
+        <translation>La chiave non è ancora stata creata.</translation>
+    </message>
+    <message>
+        <source>%1 holds no private key. Delete the file, and create the key again.</source>
+        <translation>%1 non contiene una chiave privata. Elimina il file e crea di nuovo la chiave.</translation>
+    </message>
+    <message>
+        <source>The repository accepts the key %1.</source>
+        <translation>Il repository accetta la chiave %1.</translation>
+    </message>
+    <message>
+        <source>Add the public key to %1 as a deploy key with write access.</source>
+        <translation>Aggiungi la chiave pubblica a %1 come chiave di deploy con accesso in scrittura.</translation>
+    </message>
+    <message>
+        <source>Add the public key to %1 as a read-only deploy key.</source>
+        <translation>Aggiungi la chiave pubblica a %1 come chiave di deploy in sola lettura.</translation>
+    </message>
+    <message>
+        <source>The test failed: %1</source>
+        <translation>La prova non è riuscita: %1</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Workload</translation>
+    </message>
+    <message>
+        <source>Infrastructure</source>
+        <translation>Infrastruttura</translation>
+    </message>
+    <message>
+        <source>The key store already has an age key. It was not replaced, because your castles&apos; secrets need it.</source>
+        <translation>L&apos;archivio delle chiavi ha già una chiave age. Non è stata sostituita perché serve ai segreti dei tuoi castelli.</translation>
+    </message>
+    <message>
+        <source>%1 holds no age key. Choose a file that Castello or age-keygen wrote.</source>
+        <translation>%1 non contiene una chiave age. Scegli un file scritto da Castello o da age-keygen.</translation>
+    </message>
+    <message>
+        <source>The age key was not saved in %1, because that folder holds the secrets that it decrypts. Choose another drive or folder.</source>
+        <translation>La chiave age non è stata salvata in %1 perché quella cartella contiene i segreti che decifra. Scegli un&apos;altra unità o cartella.</translation>
+    </message>
+    <message>
+        <source>The key store has no age key.</source>
+        <translation>L&apos;archivio delle chiavi non ha una chiave age.</translation>
+    </message>
+    <message>
+        <source>%1 holds another age key and was not replaced. Choose another name.</source>
+        <translation>%1 contiene un&apos;altra chiave age e non è stato sostituito. Scegli un altro nome.</translation>
+    </message>
+    <message>
+        <source>The age key could not be read back from %1. Choose another drive.</source>
+        <translation>Impossibile rileggere la chiave age da %1. Scegli un&apos;altra unità.</translation>
+    </message>
+    <message>
+        <source>The key store has no credentials for %1.</source>
+        <translation>L&apos;archivio delle chiavi non ha credenziali per %1.</translation>
+    </message>
+    <message>
+        <source>%1 accepts the credentials.</source>
+        <translation>%1 accetta le credenziali.</translation>
+    </message>
+    <message>
+        <source>%1 accepts the credentials, and the preflight checks pass.</source>
+        <translation>%1 accetta le credenziali e i controlli preliminari sono superati.</translation>
+    </message>
+    <message>
+        <source>Nothing answers at the addresses that the next deploy takes. Keep them out of your DHCP range.</source>
+        <translation>Nulla risponde agli indirizzi che userà il prossimo deploy. Tienili fuori dall&apos;intervallo DHCP.</translation>
+    </message>
+    <message>
+        <source>Your key</source>
+        <translation>La tua chiave</translation>
+    </message>
+    <message>
+        <source>Stored in %1.</source>
+        <translation>Salvata in: %1.</translation>
+    </message>
+    <message>
+        <source>The castle&apos;s secrets are not encrypted for your key.</source>
+        <translation>I segreti del castello non sono cifrati per la tua chiave.</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Copia</translation>
+    </message>
+    <message>
+        <source>Verified on %1: %2</source>
+        <translation>Verificata il %1: %2</translation>
+    </message>
+    <message>
+        <source>Without a backup, losing this computer means losing the cluster&apos;s secrets.</source>
+        <translation>Senza una copia, perdere questo computer significa perdere i segreti del cluster.</translation>
+    </message>
+    <message>
+        <source>Cluster key</source>
+        <translation>Chiave del cluster</translation>
+    </message>
+    <message>
+        <source>The cluster needs its own age key to decrypt the applications&apos; secrets.</source>
+        <translation>Al cluster serve una propria chiave age per decifrare i segreti delle applicazioni.</translation>
+    </message>
+    <message>
+        <source>%1: missing.</source>
+        <translation>%1: valore mancante.</translation>
+    </message>
+    <message>
+        <source>%1: saved, not tested.</source>
+        <translation>%1: valore salvato, non provato.</translation>
+    </message>
+    <message>
+        <source>%1: the saved value has the wrong format.</source>
+        <translation>%1: il valore salvato ha un formato errato.</translation>
+    </message>
+    <message>
+        <source>Connect to the server first, so that the scan can leave out the cluster&apos;s own machines.</source>
+        <translation>Connettiti prima al server, così la scansione può escludere le macchine del cluster.</translation>
+    </message>
+    <message>
+        <source>The next deploy brings this line</source>
+        <translation>Questa riga arriva con il prossimo deploy</translation>
+    </message>
+    <message>
+        <source>No difference: this is what was deployed last.</source>
+        <translation>Nessuna differenza: corrisponde all&apos;ultimo deploy.</translation>
+    </message>
+    <message>
+        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
+        <translation>Non c&apos;è un deploy fatto da questo computer con cui confrontare. Dopo un deploy, qui compare ciò che è cambiato da allora.</translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
+        <translation>Non è ancora su disco. “%1” lo scrive, cifrato, in %2.</translation>
+    </message>
+    <message>
+        <source>Not on disk yet. “%1” writes it to %2.</source>
+        <translation>Non è ancora su disco. “%1” lo scrive in %2.</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -16092,29 +16495,12 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Cronologia</translation>
     </message>
     <message>
-        <source>Preview</source>
-        <translation>Anteprima</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <comment>panel</comment>
-        <translation>Testo</translation>
-    </message>
-    <message>
         <source>&amp;Next problem</source>
         <translation>Problema &amp;successivo</translation>
     </message>
     <message>
         <source>Shows the next problem, and its item on the canvas</source>
         <translation>Mostra il problema successivo e il suo elemento sul canvas</translation>
-    </message>
-    <message>
-        <source>Problems (%1)</source>
-        <translation>Problemi (%1)</translation>
-    </message>
-    <message>
-        <source>Shows or hides the panel %1</source>
-        <translation>Mostra o nasconde il pannello %1</translation>
     </message>
     <message>
         <source>Workbench</source>
@@ -16137,16 +16523,33 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Utilizzo</translation>
     </message>
     <message>
+        <source>Failure drills</source>
+        <translation>Esercitazioni</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Anteprima</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <comment>panel</comment>
+        <translation>Testo</translation>
+    </message>
+    <message>
+        <source>Problems (%1)</source>
+        <translation>Problemi (%1)</translation>
+    </message>
+    <message>
+        <source>Shows or hides the panel %1</source>
+        <translation>Mostra o nasconde il pannello %1</translation>
+    </message>
+    <message>
         <source>Open or fold the &amp;bottom panels</source>
         <translation>Espandi o comprimi i pannelli in &amp;basso</translation>
     </message>
     <message>
         <source>Folds the panels below the canvas to their tabs, or opens them again</source>
         <translation>Riduce alle sole schede i pannelli sotto il canvas, o li riapre</translation>
-    </message>
-    <message>
-        <source>Failure drills</source>
-        <translation>Esercitazioni</translation>
     </message>
 </context>
 <context>

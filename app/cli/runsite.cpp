@@ -5,6 +5,7 @@
 #include "app/cli/progress.h"
 #include "app/cli/showplan.h"
 #include "backends/engine/core/site.h"
+#include "backends/engine/workflow/impactbasis.h"
 #include "model/base/text.h"
 #include "model/plan/diagnosis.h"
 #include "model/plan/planjson.h"
@@ -123,6 +124,7 @@ Async<int> runSite(SitePointer site,
         showPlan(*console, plan);
         if (!plan.isEmpty()) {
             console->print(summarySentences(plan, site->castle).join(u'\n'));
+            showImpact(*console, impactOf(plan, impactBasisOf(workflow.planned)));
         }
     };
     if (!isConfirmed) {

@@ -118,4 +118,11 @@ void showPlan(const Console &console, const Plan &plan)
     }
 }
 
+void showImpact(const Console &console, const QList<Impact> &impacts)
+{
+    for (const Impact &impact : impacts) {
+        console.print(impact.toString());
+    }
+}
+
 } // namespace castello::cli

@@ -66,6 +66,7 @@ target_sources(castello_engine PRIVATE
     operations/move.cpp
     operations/operations.cpp
     operations/recovery.cpp
+    operations/recoverytext.cpp
     operations/takeback.cpp
     preflight/addresscheck.cpp
     preflight/imagecheck.cpp
@@ -108,6 +109,7 @@ target_sources(castello_engine PRIVATE
     workflow/engine.cpp
     workflow/executor.cpp
     workflow/features.cpp
+    workflow/impactbasis.cpp
     workflow/stepdurations.cpp
     workflow/verify.cpp
     workflow/workflow.cpp

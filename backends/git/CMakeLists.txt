@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 castello_add_library(castello_git)
 target_sources(castello_git PRIVATE
+    gitaccess.cpp
     gitcopy.cpp
     giterror.cpp
     gitlogin.cpp

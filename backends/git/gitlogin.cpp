@@ -105,6 +105,15 @@ int Login::offer(git_credential **credential, const char *user, unsigned int all
 
 int Login::offerKey(git_credential **credential, const QByteArray &user)
 {
+    if (!m_remote.sshKey.isEmpty()) {
+        return std::exchange(m_hasOffered, true)
+            ? GIT_EAUTH
+            : git_credential_ssh_key_memory_new(credential,
+                  user.constData(),
+                  nullptr,
+                  m_remote.sshKey.reveal().toByteArray().constData(),
+                  "");
+    }
     if (!std::exchange(m_hasOffered, true) && hasAgent()) {
         return git_credential_ssh_key_from_agent(credential, user.constData());
     }

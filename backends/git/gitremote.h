@@ -14,6 +14,7 @@ struct GitRemote
     QString url; ///< `ssh://…`, `https://…`, or a folder of this computer
     QString branch;
     Secret token; ///< for `https`; `ssh` has the keys of the ssh-agent and of `~/.ssh`
+    Secret sshKey {}; ///< if set, the only private key that is offered
 
     /// Whether it answers at once, and lets everybody in who may read its files.
     [[nodiscard]] bool isFolder() const { return !url.contains(QLatin1StringView("://")); }

@@ -44,7 +44,8 @@ QByteArray branchName(const QString &branch)
     return "refs/heads/" + branch.toUtf8();
 }
 
-Result<std::optional<git_oid>> askTip(const GitRemote &remote, const std::stop_token &stop)
+Result<std::optional<git_oid>> askTip(
+    const GitRemote &remote, const std::stop_token &stop, git_direction direction)
 {
     prepareLibrary();
     Login login(remote, stop);
@@ -55,7 +56,7 @@ Result<std::optional<git_oid>> askTip(const GitRemote &remote, const std::stop_t
     int code = git_remote_create_detached(connection.fill(), remote.url.toUtf8().constData());
     if (code == 0) {
         code = callRemote("ls-remote", remote, [&] {
-            return git_remote_connect_ext(connection.get(), GIT_DIRECTION_FETCH, &options);
+            return git_remote_connect_ext(connection.get(), direction, &options);
         });
     }
     if (code != 0) {

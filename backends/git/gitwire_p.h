@@ -41,8 +41,9 @@ struct OneText
 [[nodiscard]] QByteArray branchName(const QString &branch);
 
 /// The commit that the remote has its branch at; nothing when there is no such branch.
-[[nodiscard]] Result<std::optional<git_oid>> askTip(
-    const GitRemote &remote, const std::stop_token &stop);
+[[nodiscard]] Result<std::optional<git_oid>> askTip(const GitRemote &remote,
+    const std::stop_token &stop,
+    git_direction direction = GIT_DIRECTION_FETCH);
 
 /// Moves the remote's branch to where a reference of the repository is.
 [[nodiscard]] Result<void> pushReference(git_repository *repository,

@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/git/knownhosts.h"
 
+#include "model/base/text.h"
+
 #include <QDir>
 #include <QFile>
 #include <QMessageAuthenticationCode>
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -66,6 +69,39 @@ QByteArray knownHostLines(const QString &url)
         }
     }
     return found;
+}
+
+QString sshFingerprint(const QByteArray &key)
+{
+    return u"SHA256:"_s
+        + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha256)
+                .toBase64(QByteArray::OmitTrailingEquals));
+}
+
+Result<void> trustHostKey(const QString &url, const QByteArray &key)
+{
+    // A key begins with the length and the name of its type. Source: RFC 4253, section 6.6.
+    static const QRegularExpression plain(uR"(\A[\w.:\[\]-]+ [\w@.-]+\z)"_s);
+    const QByteArray entry
+        = nameOf(QUrl(url)) + ' ' + key.mid(4, key.size() > 4 ? uchar(key.at(3)) : 0);
+    if (!plain.match(QString::fromLatin1(entry)).hasMatch()) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("The server of %1 sent an invalid SSH key. Check the URL.").arg(url));
+    }
+    QFile file(QDir::home().filePath(u".ssh/known_hosts"_s));
+    if (!knownHostLines(url).isEmpty()) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("The server of %1 already has a trusted key. To replace it, edit %2.")
+                .arg(url, file.fileName()));
+    }
+    QDir::home().mkdir(u".ssh"_s, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    const QByteArray line = (file.size() > 0 ? "\n" : "") + entry + ' ' + key.toBase64() + '\n';
+    if (!file.open(QIODevice::Append) || file.write(line) != line.size() || !file.flush()) {
+        return failure(ErrorCode::PermissionDenied,
+            Text::tr("%1 cannot be written").arg(file.fileName()),
+            file.errorString());
+    }
+    return {};
 }
 
 } // namespace castello

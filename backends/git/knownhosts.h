@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/base/error.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -14,5 +16,12 @@ namespace castello {
 
 /// The same from this computer's own files.
 [[nodiscard]] QByteArray knownHostLines(const QString &url);
+
+/// `SHA256:…` of a public key in the SSH wire format, as `ssh-keygen -l` prints it.
+[[nodiscard]] QString sshFingerprint(const QByteArray &key);
+
+/// Appends the server's key to `~/.ssh/known_hosts`. Errors: Conflict if the server has a key
+/// there, which is never replaced; InvalidInput; PermissionDenied.
+[[nodiscard]] Result<void> trustHostKey(const QString &url, const QByteArray &key);
 
 } // namespace castello

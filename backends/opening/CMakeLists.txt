@@ -8,6 +8,9 @@ target_sources(castello_opening PRIVATE
     makesite.cpp
     openprovider.cpp
     opensite.cpp
+    setup/gitchecks.cpp
+    setup/keyentries.cpp
+    setup/setupchecks.cpp
     target.cpp
     tokens.cpp
 )

@@ -37,40 +37,10 @@ SourceServer sourceAt(const Sources &sources, const QString &own, const QUrl &us
     return server;
 }
 
-Result<std::shared_ptr<Site>> openFiles(
-    const Castle &castle, const QString &file, std::shared_ptr<KeyStore> keys)
-{
-    if (!castle.id) {
-        return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 has no id, so its machines could not be told from other castles'. "
-                     "“castello new "
-                     "FILE --from THIS” writes a copy with an id; "
-                     "or rehearse this one with --provider lab")
-                .arg(castle.name));
-    }
-    return makeSite(castle).and_then([&](std::shared_ptr<Site> made) {
-        const QFileInfo place(file);
-        made->filesFolder = place.absolutePath();
-        made->castleFile = place.fileName();
-        if (made->infrastructure) {
-            made->infrastructure->folder = made->filesFolder;
-        }
-        made->clock = std::make_shared<SystemClock>();
-        made->addresses = std::make_shared<DirectAddressMap>();
-        made->network = std::make_shared<SocketNetwork>(made->addresses);
-        made->keys = std::move(keys);
-        made->fluxFolder = cacheFor(made->fluxFolder, castle.sources.fluxReleases);
-        return setSources(*made,
-            sourceAt(castle.sources, castle.sources.imageFactory, ImageFactory::defaultUrl()),
-            sourceAt(castle.sources, castle.sources.fluxReleases, FluxReleases::defaultUrl()))
-            .transform([&made] { return made; });
-    });
-}
-
 Async<std::shared_ptr<Site>> openRealSite(SiteRequest request, Reach reach, std::stop_token stop)
 {
     const Castle &castle = request.castle;
-    const auto site = openFiles(castle, request.file, request.keys);
+    const auto site = openRealFiles(request);
     if (hasAssignedAddresses(castle)) {
         reach = Reach::Providers;
     }
@@ -80,6 +50,9 @@ Async<std::shared_ptr<Site>> openRealSite(SiteRequest request, Reach reach, std:
     ProviderOpening opening
         = openingAt(**site, cacheFor(imageFolder(), castle.sources.imageFactory));
     opening.logins = request.logins;
+    if (request.environment.clock) {
+        opening.time = [time = (*site)->time] { return wholeSeconds(time()); };
+    }
     for (const QString &key : reach == Reach::Providers ? castle.providers.keys() : QStringList()) {
         opening.key = key;
         const auto provider = co_await openProvider(opening, stop);
@@ -110,6 +83,44 @@ Async<SitePointer> openSite(SiteRequest request, Reach reach, std::stop_token st
     site->preview
         = [castle = request.castle, text = request.text] { return previewOf(castle, text).files; };
     co_return SitePointer(site);
+}
+
+Result<std::shared_ptr<Site>> openRealFiles(const SiteRequest &request)
+{
+    const Castle &castle = request.castle;
+    const SiteEnvironment &environment = request.environment;
+    if (!castle.id) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("%1 has no id, so its machines could not be told from other castles'. "
+                     "“castello new "
+                     "FILE --from THIS” writes a copy with an id; "
+                     "or rehearse this one with --provider lab")
+                .arg(castle.name));
+    }
+    return makeSite(castle).and_then([&](std::shared_ptr<Site> made) {
+        const QFileInfo place(request.file);
+        made->filesFolder = place.absolutePath();
+        made->castleFile = place.fileName();
+        if (made->infrastructure) {
+            made->infrastructure->folder = made->filesFolder;
+        }
+        made->clock = std::make_shared<SystemClock>();
+        if (environment.clock) {
+            made->clock = environment.clock;
+            made->leastStepTimeout = environment.leastStepTimeout;
+            made->time = [clock = made->clock] { return clock->now(); };
+        }
+        made->addresses
+            = environment.routes ? environment.routes : std::make_shared<DirectAddressMap>();
+        made->network = std::make_shared<SocketNetwork>(made->addresses);
+        made->keys = request.keys;
+        made->scope = request.scope();
+        made->fluxFolder = cacheFor(made->fluxFolder, castle.sources.fluxReleases);
+        return setSources(*made,
+            sourceAt(castle.sources, castle.sources.imageFactory, ImageFactory::defaultUrl()),
+            sourceAt(castle.sources, castle.sources.fluxReleases, FluxReleases::defaultUrl()))
+            .transform([&made] { return made; });
+    });
 }
 
 } // namespace castello

@@ -12,6 +12,18 @@
 
 namespace castello {
 
+class AddressMap;
+class Clock;
+
+/// Replaces this computer's network routes and clock at a real target, so that tests can run the
+/// production code against simulated servers. A null member replaces nothing.
+struct SiteEnvironment
+{
+    std::shared_ptr<const AddressMap> routes {};
+    std::shared_ptr<const Clock> clock {};
+    std::chrono::seconds leastStepTimeout {0}; ///< by that clock; Git does not run faster with it
+};
+
 /// A castle and the target to open it at. It may be copied between threads.
 struct SiteRequest
 {
@@ -23,6 +35,7 @@ struct SiteRequest
     QString keyStoreName {}; ///< as `--keys` names that store
     ProviderLogins logins {}; ///< for credentials that are passwords
     std::optional<double> labSpeed {}; ///< nothing = the lab keeps its speed
+    SiteEnvironment environment {};
 
     [[nodiscard]] CommandScope scope() const;
 };
@@ -34,5 +47,9 @@ enum class Reach { Files, Repositories, Providers };
 /// and then belong to that server; if nobody can be asked, that is PermissionDenied. Errors:
 /// InvalidInput (no cluster ID, contract, URL), and those of findLogin, a provider and the lab.
 [[nodiscard]] Async<SitePointer> openSite(SiteRequest request, Reach reach, std::stop_token stop);
+
+/// The files and the key store of a real target. It contacts no server, not even a provider that
+/// assigns addresses. Errors: InvalidInput, as above.
+[[nodiscard]] Result<std::shared_ptr<Site>> openRealFiles(const SiteRequest &request);
 
 } // namespace castello

@@ -7,6 +7,7 @@
 #include "backends/providers/credentials.h"
 #include "backends/providers/provider.h"
 
+#include <QDateTime>
 #include <QSet>
 
 namespace castello {
@@ -29,6 +30,7 @@ struct ProviderOpening
     std::shared_ptr<ImageFolder> images; ///< shared by the castle's providers
     std::shared_ptr<KeyStore> keys; ///< read through credentials.h
     ProviderLogins logins {};
+    std::function<QDateTime()> time {}; ///< empty = this computer's
 };
 
 } // namespace castello

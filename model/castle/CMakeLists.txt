@@ -13,6 +13,7 @@ target_sources(castello_model PRIVATE
     lifetime.cpp
     machine.cpp
     nearestkey.cpp
+    neededsecrets.cpp
     providerkeys.cpp
     sources.cpp
     valueforms.cpp

@@ -11,4 +11,5 @@ target_sources(castello_model PRIVATE
     realpath.cpp
     textpaths.cpp
     textranges.cpp
+    yamlblock.cpp
 )

@@ -12,6 +12,7 @@ target_sources(castello_model PRIVATE
     loglines.cpp
     machinehealth.cpp
     observedcastle.cpp
+    rootcauses.cpp
     storagehealth.cpp
     upkeep.cpp
     usage.cpp

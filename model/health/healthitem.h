@@ -46,6 +46,8 @@ struct HealthItem
     QList<LogSource> logs {}; ///< the most telling one first
     int replicas = 0; ///< that a workload asks for
     bool isBeingChecked = false; ///< healthy only if it was so before
+    QStringList downMachines {}; ///< the names of the failed machines that explain its state
+    QDateTime lastBackup {}; ///< of a volume; invalid = it has none
 
     /// `deployment/blog/blog`; no other item has it.
     [[nodiscard]] QString id() const;

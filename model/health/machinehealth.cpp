@@ -281,6 +281,7 @@ HealthItem etcdItem(const ObservedCastle &seen, const EtcdVotes &votes)
             missing.append(member);
         }
     }
+    item.downMachines = missing;
     if (!votes.hasQuorum() && votes.mayHaveQuorum()) {
         item.set(State::Unknown,
             u"Unseen"_s,

@@ -124,6 +124,8 @@ HealthItem volumeItem(
     const int wanted = volume[u"spec"][u"numberOfReplicas"].toInt();
     QStringList lost = places;
     lost.removeIf([&seen](const QString &machine) { return !seen.isDown(machine); });
+    item.downMachines = lost;
+    item.lastBackup = timeOf(status[u"lastBackupAt"]);
     const Diagnosis ofMachines {
         Text::tr("Replicas lie on machines that are down: %1.").arg(someOf(lost)),
         Text::tr("Bring those machines back; do not destroy them, they hold the data.")};
@@ -157,11 +159,11 @@ HealthItem volumeItem(
     } else {
         item.words = Text::tr("%n replica(s), %1", nullptr, wanted)
                          .arg(printable(status[u"state"].toString()));
-        const QDateTime backedUpAt = timeOf(status[u"lastBackupAt"]);
         item.words += u"; "_s
-            + (backedUpAt.isValid()
+            + (item.lastBackup.isValid()
                     ? Text::tr("backed up %1")
-                          .arg(QLocale().toString(backedUpAt.toLocalTime(), QLocale::ShortFormat))
+                          .arg(QLocale().toString(
+                              item.lastBackup.toLocalTime(), QLocale::ShortFormat))
                     : Text::tr("no backup"));
     }
     return item;

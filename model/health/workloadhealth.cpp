@@ -177,6 +177,7 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
             pods.trouble->words,
             diagnose(*pods.trouble).value_or(unknown));
     } else if (!pods.lostMachines.isEmpty()) {
+        item.downMachines = pods.lostMachines;
         item.set(state,
             u"MachineDown"_s,
             item.words,

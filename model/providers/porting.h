@@ -30,11 +30,14 @@ struct PortRow
 /// A translated heading.
 [[nodiscard]] QString titleOf(PortRow::Fate fate);
 
+inline constexpr double kHoursAMonth = 730;
+
 struct PortReport
 {
     QList<PortRow> rows; ///< by fate
     double dollarsPerHour = 0;
     QString cost; ///< translated: that, and how it was worked out
+    bool hasUnknownPrices = false; ///< dollarsPerHour leaves something out
 
     [[nodiscard]] bool isRefused() const;
 };

@@ -2,4 +2,5 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     linediff.cpp
+    worddiff.cpp
 )

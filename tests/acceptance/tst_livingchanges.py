@@ -80,6 +80,7 @@ class LivingChanges(SampleCase):
         plan = self.plan()
         self.assertIn("3 to create, 0 to change, 3 to destroy", plan)
         self.assertIn("-/+ controlplane-1", plan)
+        self.assertRegex(plan, r"(?s)\nReboots: 3 nodes are recreated.*\nData loss: .*\nExposure: .*\nCost: No cloud cost")
         self.deploy()
         after = self.vms()
         self.assertEqual(after["controlplane-2"]["address"], "192.168.1.181")

@@ -92,6 +92,7 @@ castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 20000
         model/health/storagehealth.cpp model/health/upkeep.cpp model/health/usage.cpp model/health/workloadhealth.cpp model/health/workloads.cpp)
 castello_add_fuzzer(fuzz_volumelist LIBRARY castello_model INPUTS 10000 SOURCES model/volumes/volumelist.cpp)
 castello_add_fuzzer(fuzz_clipboard LIBRARY castello_model INPUTS 2000 SOURCES model/document/clipboard.cpp SEEDS resources/samples)
+castello_add_fuzzer(fuzz_yamlblock LIBRARY castello_model INPUTS 3000 SOURCES model/document/yamlblock.cpp)
 castello_add_fuzzer(fuzz_cronline LIBRARY castello_model INPUTS 100000 SOURCES model/volumes/cronline.cpp)
 castello_add_fuzzer(fuzz_knownhosts LIBRARY castello_git INPUTS 1000000
     SOURCES backends/git/knownhosts.cpp)

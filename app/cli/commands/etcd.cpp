@@ -19,11 +19,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString timeText(const QDateTime &time)
-{
-    return QLocale().toString(time.toLocalTime(), QLocale::ShortFormat);
-}
-
 QJsonObject toJson(const KeptEtcd &kept)
 {
     return {{u"path"_s, kept.backup.path},
@@ -33,67 +28,6 @@ QJsonObject toJson(const KeptEtcd &kept)
         {u"talos"_s, kept.backup.talos},
         {u"kubernetes"_s, kept.backup.kubernetes},
         {u"deleted"_s, QJsonArray::fromStringList(kept.deleted)}};
-}
-
-QString ageText(const Site &site, const QDateTime &takenAt)
-{
-    const qint64 minutes = std::max<qint64>(takenAt.secsTo(site.now()) / 60, 0);
-    return minutes < 120 ? Text::tr("%n minute(s)", nullptr, int(minutes))
-        : minutes < 2880 ? Text::tr("%n hour(s)", nullptr, int(minutes / 60))
-                         : Text::tr("%n day(s)", nullptr, int(minutes / 1440));
-}
-
-/// Whether volumes may have copies on what is wiped: Longhorn uses the system disk of a machine
-/// that runs pods and has no disk for it, and did so everywhere before it was told where.
-bool mayHoldVolumes(const Site &site, const Machine &machine)
-{
-    return site.castle.components.longhorn && runsWorkloads(site.castle, machine.role)
-        && !machine.dataDisks.contains(kLonghornVolume);
-}
-
-/// What a person must know to say yes.
-void show(const Site &site, const EtcdRecovery &recovery, const Console &console)
-{
-    if (recovery.survivor) {
-        console.print(Text::tr("etcd has lost its majority for good. It is recovered from the data "
-                               "of %1, the newest there is; they are kept beside the castle first.")
-                .arg(recovery.survivor->name));
-    } else {
-        console.print(Text::tr("etcd has lost its majority for good. It is recovered from %1.")
-                .arg(QDir::toNativeSeparators(recovery.snapshot)));
-    }
-    if (recovery.takenAt) {
-        console.print(Text::tr(
-            "Lost is everything that was done in the cluster since %1, %2 ago.", "time, age")
-                .arg(timeText(*recovery.takenAt), ageText(site, *recovery.takenAt)));
-    } else if (!recovery.survivor) {
-        console.print(
-            Text::tr("Lost is everything that was done in the cluster since that file was "
-                     "made."));
-    }
-    for (const Machine &machine : recovery.wiped) {
-        console.print(
-            Text::tr("%1 is wiped but for its config and its data disks, and starts anew.")
-                .arg(machine.name));
-        if (mayHoldVolumes(site, machine)) {
-            console.print(Text::tr("%1 runs pods: Longhorn replicas on its system disk are lost. A "
-                                   "volume with no other replica is lost too.")
-                    .arg(machine.name));
-        }
-    }
-    if (!recovery.lost.isEmpty()) {
-        console.print(
-            Text::tr("If %1 can come back, stop here and start them: then nothing is lost.")
-                .arg(recovery.lost.join(", "_L1)));
-    }
-    for (const QString &name : recovery.lost) {
-        console.print(Text::tr(
-            "%1 does not answer and may have old data of etcd: it must not come "
-            "back with them. Start its host without its network, and destroy its VM there.")
-                .arg(name));
-    }
-    console.print(Text::tr(
-        "Volumes on other disks keep their data; Longhorn forgets replicas that are newer."));
 }
 
 QJsonObject toJson(const EtcdRecovery &recovery)
@@ -155,7 +89,7 @@ Async<int> recover(Arguments arguments, const Console *console, std::stop_token 
     WorkflowView view;
     view.showProposal = [&] {
         if (!recovery.isRestored) {
-            show(*site, recovery, *console);
+            console->print(explanationOf(recovery).join(u'\n'));
         }
     };
     if (!arguments.isConfirmed) {

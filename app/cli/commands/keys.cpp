@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/secretinput.h"
+#include "backends/opening/setup/keyentries.h"
 #include "backends/providers/credentials.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "model/base/text.h"
@@ -62,15 +63,7 @@ Async<int> secretSet(Arguments arguments, const Console *console, std::stop_toke
     if (!value) {
         co_return std::unexpected(value.error());
     }
-    if (name == kOperatorIdentityName) {
-        if (auto identities = AgeIdentity::parseFile(*value); !identities) {
-            co_return std::unexpected(
-                std::move(identities).error().within(Text::tr("nothing was stored")));
-        }
-    }
-    CASTELLO_CO_TRY(before, (*keys)->read(name));
-    const QStringList servers = before ? KeptLogin::parse(*before).servers : QStringList();
-    CASTELLO_CO_CHECK((*keys)->write(name, KeptLogin {*value, servers}.toEntry()));
+    CASTELLO_CO_TRY(servers, storeSecret(*keys, name, *value));
     console->print(Text::tr("Kept in %1 as “%2”.").arg((*keys)->description(), name));
     if (!servers.isEmpty()) {
         console->print(Text::tr("As before it is for %1 only.").arg(servers.join(u", "_s)));

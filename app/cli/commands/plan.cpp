@@ -7,6 +7,7 @@
 #include "app/cli/showport.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/workflow/engine.h"
+#include "backends/engine/workflow/impactbasis.h"
 #include "model/plan/planjson.h"
 
 namespace castello::cli {
@@ -29,6 +30,9 @@ Async<int> plan(Arguments arguments, const Console *console, std::stop_token sto
     }
     CASTELLO_CO_TRY(planned, makePlan(site, purpose, stop));
     showPlan(*console, planned.plan);
+    if (!planned.plan.isEmpty()) {
+        showImpact(*console, impactOf(planned.plan, impactBasisOf(planned)));
+    }
     if (!arguments.output.isEmpty()) {
         const auto saved = savePlan(arguments.output, planned.plan, document, arguments);
         if (!saved) {

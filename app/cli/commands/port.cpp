@@ -9,7 +9,6 @@
 #include "backends/engine/operations/move.h"
 #include "model/base/text.h"
 
-#include <QDir>
 #include <QJsonArray>
 
 namespace castello::cli {
@@ -63,65 +62,11 @@ QString headingOf(
     return Text::tr("3 of 3: destroy %1").arg(source.castle.name);
 }
 
-void showOutlook(
-    const Console &console, const MoveOutlook &outlook, const Site &source, const Site &target)
-{
-    console.print((outlook.isSourceEmpty
-            ? Text::tr(
-                  "%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.")
-            : outlook.carriesData
-            ? Text::tr(
-                  "%1 is backed up and switched off, and its applications are away until %2 has "
-                  "restored the data. The old cluster is destroyed once they are healthy and their "
-                  "ingress is reached there.")
-            : Text::tr("%1 is switched off without a last backup, and destroyed once the "
-                       "applications are healthy at %2, which gets none of its volumes. Only their "
-                       "earlier backups stay."))
-            .arg(source.castle.name, target.castle.name));
-    if (!outlook.forgotten.isEmpty()) {
-        console.print(Text::tr("%1 had other volumes for %2. They are taken off its list and not "
-                               "restored; their backups stay in the bucket.")
-                .arg(target.castle.name, outlook.forgotten.join(", "_L1)));
-    }
-}
-
 Async<SitePointer> siteFor(
     Arguments arguments, const OpenedCastle &opened, const QString &provider, std::stop_token stop)
 {
     arguments.target.provider = cloudsOf(opened.castle).contains(provider) ? provider : QString();
     return openSite(arguments, opened, std::move(stop));
-}
-
-/// For a move that is held up while the source is off.
-QString wayBack(const Site &source, const Site &target)
-{
-    return Text::tr("%1 is switched off and has its data. To give up the move: %2, delete %3 if it "
-                    "is there, then %4.")
-        .arg(source.castle.name,
-            u"“%1”"_s.arg(target.suggest(Suggestion::DestroyWithoutData).toString()),
-            QDir::toNativeSeparators(
-                QDir(target.filesFolder).filePath(ownFile(target.castle, kVolumeListFile))),
-            u"“%1”"_s.arg(source.suggest(Suggestion::Deploy).toString()));
-}
-
-/// What the user can do about a move that did not finish; may be empty.
-QString adviceAfter(const MoveWorkflow &move,
-    const Result<Workflow::End> &end,
-    const Site &source,
-    const Site &target)
-{
-    const auto code = end ? std::nullopt : std::optional(end.error().code);
-    if (move.stage == MoveStage::Arrival && (end || code == ErrorCode::Unreachable)) {
-        return move.outlook.canGoBack ? wayBack(source, target) : QString();
-    }
-    if (move.stage == MoveStage::Departure && end) {
-        return Remedy(Text::tr("To give up the move and start them again, run"),
-            source.suggest(Suggestion::Deploy))
-            .after(Text::tr("The applications of %1 may be down.").arg(source.castle.name));
-    }
-    return move.stage && code == ErrorCode::Cancelled
-        ? Text::tr("The move is not finished; run the same command again.")
-        : QString();
 }
 
 } // namespace
@@ -170,7 +115,9 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         if (target->castle.replica) {
             showPortReport(*console, portReport(opened->castle, arguments.destination));
         }
-        showOutlook(*console, move.outlook, *source, *target);
+        console->print(
+            explanationOf(move.outlook, source->castle.name, target->castle.name).join(u'\n'));
+        showImpact(*console, move.outlook.impacts);
     };
     if (!arguments.isConfirmed) {
         view.confirm = [&] {
@@ -185,7 +132,7 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
     };
     const auto end = co_await move.perform(view, stop);
     if (end != Workflow::End::Complete) {
-        if (const QString advice = adviceAfter(move, end, *source, *target); !advice.isEmpty()) {
+        if (const QString advice = move.adviceAfter(end); !advice.isEmpty()) {
             console->note(advice);
         }
         co_return end.transform([](Workflow::End) { return 1; });

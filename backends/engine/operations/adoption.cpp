@@ -206,4 +206,31 @@ Async<ObservedVm> adoptVm(Adoption adoption, std::stop_token stop)
     co_return now;
 }
 
+QStringList explanationOf(const Adoption &adoption)
+{
+    QStringList lines;
+    const ObservedVm &vm = adoption.vm;
+    QStringList disks;
+    for (const auto &[name, size] : vm.disks.asKeyValueRange()) {
+        disks.append(u"%1 %2"_s.arg(name, size.toString()));
+    }
+    lines.append(Text::tr("VM %1 (%2) on %3: %4 cores, %5, disks %6")
+            .arg(vm.id, vm.name, vm.host.toString())
+            .arg(vm.cores)
+            .arg(vm.memory.toString(), disks.join(", "_L1)));
+    if (!vm.description.trimmed().isEmpty()) {
+        lines.append(Text::tr("Its notes, which stay:"));
+        for (const QString &line : vm.description.trimmed().split(u'\n')) {
+            lines.append(u"    "_s + line);
+        }
+    }
+    lines.append(Text::tr("It becomes %1. Its disks stay as they are; what changes:")
+            .arg(adoption.machine.name));
+    for (const AttributeChange &change : adoption.changes) {
+        lines.append(u"  %1: %2 → %3"_s.arg(change.attribute, change.before, change.after));
+    }
+    lines.append(Text::tr("  its SMBIOS UUID, its tags, a last line in its notes: whose it is"));
+    return lines;
+}
+
 } // namespace castello

@@ -29,6 +29,9 @@ struct Adoption
 [[nodiscard]] Async<Adoption> proposeAdoption(
     SitePointer site, QString machineName, QString id, std::stop_token stop);
 
+/// Translated lines for the confirmation.
+[[nodiscard]] QStringList explanationOf(const Adoption &adoption);
+
 /// Writes marks, address and size on the VM, keeps the person's text and tags, then reads
 /// everything again. Returns the VM, which is ours now. Errors: those of the provider; Conflict
 /// when the VM was changed since it was read, or is not surely ours all the same.

@@ -6,9 +6,13 @@
 #include "backends/engine/flux/websites.h"
 #include "backends/engine/observation/observer.h"
 #include "backends/engine/volumes/volumeobserver.h"
+#include "backends/engine/workflow/impactbasis.h"
 #include "model/base/text.h"
 #include "model/plan/departure.h"
 #include "model/plan/volumesteps.h"
+#include "model/providers/porting.h"
+
+#include <QDir>
 
 namespace castello {
 
@@ -36,6 +40,18 @@ bool carriesData(const Site &source, const Site &target)
 QString destroyCommand(const Site &site)
 {
     return u"“%1”"_s.arg(site.suggest(Suggestion::Destroy).toString());
+}
+
+/// For a move that is held up while the source is off.
+QString wayBack(const Site &source, const Site &target)
+{
+    return Text::tr("%1 is switched off and has its data. To give up the move: %2, delete %3 if it "
+                    "is there, then %4.")
+        .arg(source.castle.name,
+            u"“%1”"_s.arg(target.suggest(Suggestion::DestroyWithoutData).toString()),
+            QDir::toNativeSeparators(
+                QDir(target.filesFolder).filePath(ownFile(target.castle, kVolumeListFile))),
+            u"“%1”"_s.arg(source.suggest(Suggestion::Deploy).toString()));
 }
 
 Result<void> requireOneCluster(const Cluster &source, const Cluster &target)
@@ -217,7 +233,11 @@ Async<MoveOutlook> checkMove(
     MoveOutlook outlook {.hasArrived = leaving.plan.isEmpty() && arriving.plan.isEmpty(),
         .canGoBack = left >= machinesOf(source->castle).size(),
         .isSourceEmpty = left == 0,
-        .carriesData = carriesData(*source, *target) && !isWithoutData};
+        .carriesData = carriesData(*source, *target) && !isWithoutData,
+        .leaving = leaving.plan,
+        .arriving = arriving.plan,
+        .impacts = impactOfMove(impactOf(leaving.plan, impactBasisOf(leaving)),
+            impactOf(arriving.plan, impactBasisOf(arriving)))};
     if (outlook.carriesData && arriving.cluster->ownership.ours.isEmpty()) {
         outlook.forgotten = claimsReplaced(arriving.cluster->world.volumes.list, volumes);
     }
@@ -273,6 +293,47 @@ void MoveWorkflow::record()
 {
     recordDeployed(*m_sites.first(), Plan::Purpose::Destroy);
     recordDeployed(*m_sites.last(), Plan::Purpose::Deploy);
+}
+
+QString MoveWorkflow::adviceAfter(const Result<End> &end) const
+{
+    const Site &source = *m_sites.first();
+    const Site &target = *m_sites.last();
+    const auto code = end ? std::nullopt : std::optional(end.error().code);
+    if (stage == MoveStage::Arrival && (end || code == ErrorCode::Unreachable)) {
+        return outlook.canGoBack ? wayBack(source, target) : QString();
+    }
+    if (stage == MoveStage::Departure && end) {
+        return Remedy(Text::tr("To give up the move and start them again, run"),
+            source.suggest(Suggestion::Deploy))
+            .after(Text::tr("The applications of %1 may be down.").arg(source.castle.name));
+    }
+    return stage && code == ErrorCode::Cancelled
+        ? Text::tr("The move is not finished; run the same command again.")
+        : QString();
+}
+
+QStringList explanationOf(const MoveOutlook &outlook, const QString &source, const QString &target)
+{
+    QStringList lines;
+    lines.append((outlook.isSourceEmpty
+            ? Text::tr(
+                  "%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.")
+            : outlook.carriesData
+            ? Text::tr(
+                  "%1 is backed up and switched off, and its applications are away until %2 has "
+                  "restored the data. The old cluster is destroyed once they are healthy and their "
+                  "ingress is reached there.")
+            : Text::tr("%1 is switched off without a last backup, and destroyed once the "
+                       "applications are healthy at %2, which gets none of its volumes. Only their "
+                       "earlier backups stay."))
+            .arg(source, target));
+    if (!outlook.forgotten.isEmpty()) {
+        lines.append(Text::tr("%1 had other volumes for %2. They are taken off its list and not "
+                              "restored; their backups stay in the bucket.")
+                .arg(target, outlook.forgotten.join(", "_L1)));
+    }
+    return lines;
 }
 
 } // namespace castello

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/engine/workflow/workflow.h"
+#include "model/preview/impact.h"
 
 namespace castello {
 
@@ -25,7 +26,14 @@ struct MoveOutlook
     bool carriesData = false;
     QStringList
         forgotten {}; ///< claims whose volumes the target lists, and will not restore any more
+    Plan leaving {}; ///< destroys the source
+    Plan arriving {}; ///< deploys the target, without the restores
+    QList<Impact> impacts {};
 };
+
+/// Translated paragraphs for the confirmation. `source` and `target` are the clusters' names.
+[[nodiscard]] QStringList explanationOf(
+    const MoveOutlook &outlook, const QString &source, const QString &target);
 
 /// Changes nothing. Errors: NotFound (nothing lives at the source), Conflict (both live;
 /// the source is protected; its data cannot move, and `isWithoutData` is not set); those of
@@ -42,10 +50,15 @@ class MoveWorkflow : public Workflow
 public:
     MoveWorkflow(const SitePointer &source, const SitePointer &target, bool isWithoutData);
 
+    /// For a front end that has shown the result of checkMove, and asked about it.
+    void setConfirmed(const MoveOutlook &confirmed) { m_confirmed = confirmed; }
     [[nodiscard]] bool exceedsConfirmation() const override;
 
     MoveOutlook outlook;
     std::optional<MoveStage> stage; ///< the one that began last
+
+    /// What the user can do about a move that ended like this; may be empty.
+    [[nodiscard]] QString adviceAfter(const Result<End> &end) const;
 
 protected:
     [[nodiscard]] Async<void> propose() override;

@@ -35,6 +35,9 @@ struct EtcdRecovery
 [[nodiscard]] Async<EtcdRecovery> proposeRecovery(
     SitePointer site, QString from, std::stop_token stop);
 
+/// Translated paragraphs for the confirmation: the source of the data, and what is lost.
+[[nodiscard]] QStringList explanationOf(const EtcdRecovery &recovery);
+
 /// The workers that have seen a newer state than the snapshot. Talos restores etcd without raising
 /// its revision, so their watches miss changes until they restart. Source:
 /// kubernetes/kubernetes#118501.
@@ -52,6 +55,8 @@ public:
     /// `from`: as for proposeRecovery.
     RecoveryWorkflow(const SitePointer &site, QString from);
 
+    /// For a front end that has shown the result of proposeRecovery, and asked about it.
+    void setConfirmed(const EtcdRecovery &confirmed) { m_confirmed = confirmed; }
     [[nodiscard]] bool exceedsConfirmation() const override;
 
     EtcdRecovery recovery;

@@ -7,6 +7,7 @@
 #include "backends/engine/core/site.h"
 #include "backends/http/tcpprobe.h"
 #include "model/base/text.h"
+#include "model/plan/plandraft.h"
 
 #include <algorithm>
 #include <array>
@@ -136,6 +137,19 @@ Async<QList<Diagnostic>> checkAddresses(ClusterPointer cluster, Plan plan, std::
         }
     }
     co_return findings.values();
+}
+
+Async<QList<Diagnostic>> checkFreeAddresses(ClusterPointer cluster, std::stop_token stop)
+{
+    Plan plan;
+    plan.steps.append(makeStep(StepKind::Bootstrap, cluster->castle.name));
+    for (const Machine &machine : std::as_const(cluster->machines)) {
+        if (!cluster->vms.contains(machine.id)) {
+            plan.steps.append(makeStep(StepKind::CreateVm, machine.name));
+            plan.steps.last().machine = machine.id;
+        }
+    }
+    return checkAddresses(std::move(cluster), plan, std::move(stop));
 }
 
 } // namespace castello

@@ -17,5 +17,8 @@ namespace castello {
 /// site's address map.
 [[nodiscard]] Async<QList<Diagnostic>> checkAddresses(
     ClusterPointer cluster, Plan plan, std::stop_token stop);
+/// The same without a plan, for the machines that have no VM yet.
+[[nodiscard]] Async<QList<Diagnostic>> checkFreeAddresses(
+    ClusterPointer cluster, std::stop_token stop);
 
 } // namespace castello

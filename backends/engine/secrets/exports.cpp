@@ -79,20 +79,6 @@ Result<void> noteEnd(const QString &stateFolder, const QString &path, const QDat
     return writeWhole(stateFolder + kExportsFile, QJsonDocument(json).toJson());
 }
 
-Result<void> writeForOwner(const QString &path, const QByteArray &content)
-{
-    QSaveFile file(path);
-    if (file.open(QIODevice::WriteOnly)
-        && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) // before anything is in it
-        && file.write(content) >= 0 && file.commit()) {
-        return {};
-    }
-    return failure(ErrorCode::PermissionDenied,
-        Text::tr("%1 cannot be written; check its permissions and the free space")
-            .arg(QDir::toNativeSeparators(path)),
-        file.errorString());
-}
-
 QString keptKubeconfigPath(const Site &site)
 {
     return QDir(site.filesFolder)
@@ -208,6 +194,20 @@ Async<bool> renewExport(SitePointer site, QString path, QDateTime now, std::stop
     }
     co_return written.and_then([&] { return noteEnd(site->stateFolder, path, *end); })
         .transform([&] { return text != before; });
+}
+
+Result<void> writeForOwner(const QString &path, const QByteArray &content)
+{
+    QSaveFile file(path);
+    if (file.open(QIODevice::WriteOnly)
+        && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) // before anything is in it
+        && file.write(content) >= 0 && file.commit()) {
+        return {};
+    }
+    return failure(ErrorCode::PermissionDenied,
+        Text::tr("%1 cannot be written; check its permissions and the free space")
+            .arg(QDir::toNativeSeparators(path)),
+        file.errorString());
 }
 
 } // namespace castello

@@ -202,6 +202,9 @@ Async<FluxKeys> ensureFluxKeys(SitePointer site, QJsonObject planted, std::stop_
         if (const YamlValue *key = manifest->find(u"stringData", u"identity.pub")) {
             keys.deployKey = key->text().toUtf8();
         }
+        if (const YamlValue *key = manifest->find(u"stringData", u"identity")) {
+            keys.privateDeployKey = Secret(key->text().toUtf8());
+        }
     }
     co_return keys;
 }

@@ -19,6 +19,7 @@ struct FluxKeys
     QList<QJsonObject> secrets; ///< to be applied as they are; never to be shown
     /// What the repository's server must know so that the cluster may read; empty = anybody may.
     QByteArray deployKey;
+    Secret privateDeployKey {};
 };
 
 /// The files of the keys that the castle needs, from its folder.

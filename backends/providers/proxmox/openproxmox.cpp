@@ -53,7 +53,7 @@ Async<ProviderPointer> connectTo(
         CASTELLO_CO_TRY(release, client->release(stop));
         CASTELLO_CO_CHECK(allowServer(keys, settings.credentials, url));
     }
-    co_return makeProxmox(opening, connection);
+    co_return makeProxmox(opening, connection, opening.time);
 }
 
 } // namespace castello

@@ -166,7 +166,7 @@ void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> 
 PortReport reportOnAws(const Castle &origin, const Castle &replica)
 {
     const AwsCost cost = costOf(replica);
-    PortReport report {{}, cost.dollarsPerHour, cost.toText()};
+    PortReport report {{}, cost.dollarsPerHour, cost.toText(), !cost.unpriced.isEmpty()};
     addMachineRows(replica, report.rows);
     addNetworkRows(origin, replica, report.rows);
     return report;

@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/providers/aws/awslayout.h"
+#include "model/providers/porting.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -20,7 +21,6 @@ constexpr double kSmallArm64 = 0.0168;
 constexpr double kBalancerPrice = 0.0225;
 constexpr double kAddressPrice = 0.005;
 constexpr double kGibibytePrice = 0.08; ///< a month, gp3
-constexpr double kHoursAMonth = 730;
 
 /// Upwards.
 QList<KnownType> typesOf(Architecture architecture)

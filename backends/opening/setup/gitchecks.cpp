@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/opening/setup/gitchecks.h"
+
+#include "backends/engine/core/site.h"
+#include "backends/engine/secrets/fluxkeys.h"
+#include "backends/engine/secrets/sitesecrets.h"
+#include "backends/git/gitaccess.h"
+#include "backends/git/knownhosts.h"
+#include "model/base/text.h"
+#include "model/generate/flux/imageupdates.h"
+
+#include <QDir>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Async<SetupRow> checkRepository(
+    SetupRow row, GitRemote remote, std::optional<Error> trouble, std::stop_token stop)
+{
+    row.fixes = {SetupFix::EditRepository, SetupFix::CheckAgain};
+    row.state = SetupState::ToDo;
+    if (trouble) {
+        row.text = trouble->toString();
+    } else if (remote.url.startsWith(u"ssh://") && knownHostLines(remote.url).isEmpty()) {
+        row.text
+            = Text::tr("%1: this computer does not know the server's SSH key yet.").arg(remote.url);
+        row.fixes = {SetupFix::TrustServer, SetupFix::EditRepository};
+    } else {
+        const auto access = co_await testGitAccess(remote, GitAccess::Write, stop);
+        row.state = access ? SetupState::Ready : SetupState::Failed;
+        row.text = access ? Text::tr("%1: read and write access.").arg(remote.url)
+                          : access.error().toString();
+    }
+    co_return row;
+}
+
+Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
+{
+    SetupRow row {u"Flux"_s};
+    GitRemote remote = site->workloads->remote;
+    const auto encryption = co_await encryptionOf(site, stop);
+    if (!encryption || site->workloadsTrouble || knownHostLines(remote.url).isEmpty()) {
+        row.text = Text::tr("Set up the age key and the Git repositories first.");
+        co_return row;
+    }
+    row.state = SetupState::ToDo;
+    if (!QDir(site->filesFolder).exists(fluxKeyFiles(site->castle).last())) {
+        row.text = Text::tr("The key has not been created yet.");
+        row.fixes = {SetupFix::CreateDeployKey};
+        co_return row;
+    }
+    CASTELLO_CO_TRY(keys, ensureFluxKeys(site, {}, stop));
+    if (keys.privateDeployKey.isEmpty()) { // or the user's own keys would be tested
+        co_return failure(ErrorCode::InvalidInput,
+            Text::tr("%1 holds no private key. Delete the file, and create the key again.")
+                .arg(fluxKeyFiles(site->castle).last()));
+    }
+    remote.sshKey = keys.privateDeployKey;
+    const bool writes = followsImages(site->castle);
+    const auto access
+        = co_await testGitAccess(remote, writes ? GitAccess::Write : GitAccess::Read, stop);
+    row.fixes = {SetupFix::CopyPublicKey, SetupFix::CheckAgain};
+    row.argument = QString::fromUtf8(keys.deployKey).trimmed();
+    if (access) {
+        row.state = SetupState::Ready;
+        row.text
+            = Text::tr("The repository accepts the key %1.")
+                  .arg(sshFingerprint(QByteArray::fromBase64(keys.deployKey.split(' ').value(1))));
+    } else {
+        row.text = (writes ? Text::tr("Add the public key to %1 as a deploy key with write access.")
+                           : Text::tr("Add the public key to %1 as a read-only deploy key."))
+                       .arg(remote.url);
+        if (access.error().code != ErrorCode::PermissionDenied) {
+            row.text += u' ' + Text::tr("The test failed: %1").arg(access.error().toString());
+        }
+    }
+    co_return row;
+}
+
+} // namespace
+
+Async<SetupCheck> checkRepositories(SitePointer site, std::stop_token stop)
+{
+    SetupCheck check {SetupTopic::Git};
+    if (site->workloads) {
+        const SetupRow blank {.label = Text::tr("Workloads"), .argument = u"workloads"_s};
+        CASTELLO_CO_TRY(
+            row, checkRepository(blank, site->workloads->remote, site->workloadsTrouble, stop));
+        check.rows.append(row);
+    }
+    if (site->infrastructure) {
+        const SetupRow blank {.label = Text::tr("Infrastructure"), .argument = u"infrastructure"_s};
+        CASTELLO_CO_TRY(row,
+            checkRepository(
+                blank, site->infrastructure->remote, site->infrastructureTrouble, stop));
+        check.rows.append(row);
+    }
+    co_return check;
+}
+
+Async<SetupCheck> checkDeployKey(SitePointer site, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(row, deployKeyRow(site, stop));
+    co_return SetupCheck {SetupTopic::DeployKey, {row}};
+}
+
+} // namespace castello

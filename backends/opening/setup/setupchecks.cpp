@@ -1,0 +1,270 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/opening/setup/setupchecks.h"
+
+#include "backends/engine/core/locate.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/preflight/addresscheck.h"
+#include "backends/opening/setup/gitchecks.h"
+#include "backends/opening/setup/keyentries.h"
+#include "backends/opening/tokens.h"
+#include "backends/providers/credentials.h"
+#include "backends/secrets/keystores/operatoridentity.h"
+#include "model/base/text.h"
+#include "model/castle/neededsecrets.h"
+#include "model/generate/flux/generateflux.h"
+#include "model/providers/providerkind.h"
+
+#include <QDir>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace castello {
+
+namespace {
+
+using ReportCheck = std::function<void(const SetupCheck &)>;
+
+SetupRow rowOfFinding(
+    const QString &label, const Diagnostic &finding, SetupFix fix, const QString &argument)
+{
+    return {label,
+        finding.severity == Severity::Error ? SetupState::Failed : SetupState::Warning,
+        finding.detail.isEmpty() ? finding.summary : finding.summary + u'\n' + finding.detail,
+        {fix, SetupFix::CheckAgain},
+        argument};
+}
+
+Async<ClusterPointer> observeVms(SiteRequest request, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(site, openSite(request, Reach::Providers, stop));
+    CASTELLO_CO_TRY(world, observeProviders(site, {}, stop));
+    co_return std::make_shared<Cluster>(site, world);
+}
+
+/// Errors of openSite name their provider in their context.
+SetupCheck unreachedProviders(const Castle &castle, const Error &error)
+{
+    const QString named = error.context.filter(u"providers.").value(0).section(u'.', 1);
+    const QString key = castle.providers.contains(named) ? named : castle.providers.firstKey();
+    const bool isMissing = error.code == ErrorCode::NotFound && !named.isEmpty() && !castle.replica
+        && error.detail.isEmpty();
+    return {SetupTopic::Provider,
+        {{key,
+            isMissing ? SetupState::ToDo : SetupState::Failed,
+            isMissing ? Text::tr("The key store has no credentials for %1.")
+                            .arg(serverOf(castle.providers.value(key)))
+                      : error.toString(),
+            {SetupFix::Connect, SetupFix::CheckAgain},
+            key}}};
+}
+
+Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
+{
+    SetupCheck check {SetupTopic::Provider};
+    for (const QString &key : cluster->site->providers.keys()) {
+        QList<Machine> missing = cluster->machines;
+        missing.removeIf([&](const Machine &machine) {
+            return machine.host.provider != key || cluster->vms.contains(machine.id);
+        });
+        QList<Diagnostic> findings;
+        if (!missing.isEmpty()) {
+            const ProviderPointer provider = cluster->site->providers.value(key);
+            CASTELLO_CO_TRY(found, provider->preflight(missing, stop));
+            findings = found;
+        }
+        for (const Diagnostic &finding : std::as_const(findings)) {
+            check.rows << rowOfFinding(key, finding, SetupFix::Connect, key);
+        }
+        if (findings.isEmpty()) {
+            const QString text = missing.isEmpty()
+                ? Text::tr("%1 accepts the credentials.")
+                : Text::tr("%1 accepts the credentials, and the preflight checks pass.");
+            check.rows << SetupRow {key,
+                SetupState::Ready,
+                text.arg(serverOf(cluster->castle.providers.value(key))),
+                {SetupFix::Connect},
+                key};
+        }
+    }
+    co_return check;
+}
+
+Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(findings, checkFreeAddresses(cluster, stop));
+    SetupCheck check {SetupTopic::Addresses};
+    for (const Diagnostic &finding : std::as_const(findings)) {
+        check.rows << rowOfFinding({}, finding, SetupFix::EditItem, finding.subject);
+    }
+    if (findings.isEmpty()) {
+        check.rows << SetupRow {{},
+            SetupState::Ready,
+            Text::tr("Nothing answers at the addresses that the next deploy takes. Keep them out "
+                     "of your DHCP range."),
+            {SetupFix::CheckAgain}};
+    }
+    co_return check;
+}
+
+Async<SetupCheck> checkAgeKey(SitePointer site)
+{
+    CASTELLO_CO_TRY(identities, readOperatorIdentities(site->keys));
+    SetupCheck check {SetupTopic::AgeKey};
+    const QString label = Text::tr("Your key");
+    if (identities.isEmpty()) {
+        check.rows << SetupRow {label,
+            SetupState::ToDo,
+            Text::tr("The key store has no age key."),
+            {SetupFix::CreateAgeKey, SetupFix::ImportAgeKey}};
+        co_return check;
+    }
+    const QString recipient = identities.first().recipient().toString();
+    const bool isOperator = std::ranges::any_of(site->operators, [&](const QString &text) {
+        const auto named = AgeRecipient::parse(text);
+        return named && std::ranges::contains(identities, *named, &AgeIdentity::recipient);
+    });
+    check.rows << (isOperator
+            ? SetupRow {label,
+                  SetupState::Ready,
+                  Text::tr("Stored in %1.").arg(site->keys->description()),
+                  {SetupFix::CopyPublicKey},
+                  recipient}
+            : SetupRow {label,
+                  SetupState::ToDo,
+                  Text::tr("The castle's secrets are not encrypted for your key."),
+                  {SetupFix::AddOperator},
+                  recipient});
+    const auto backup = findAgeKeyBackup(recipient);
+    check.rows << SetupRow {Text::tr("Backup"),
+        backup ? SetupState::Ready : SetupState::ToDo,
+        backup ? Text::tr("Verified on %1: %2")
+                     .arg(QLocale().toString(backup->verified, QLocale::ShortFormat),
+                         QDir::toNativeSeparators(backup->file))
+               : Text::tr(
+                     "Without a backup, losing this computer means losing the cluster's secrets."),
+        {SetupFix::BackUpAgeKey}};
+    const bool hasAppSecrets = std::ranges::any_of(
+        site->castle.apps, [](const App &app) { return !app.secrets.isEmpty(); });
+    if (isOperator && hasAppSecrets && site->clusterRecipient.isEmpty()) {
+        check.rows << SetupRow {Text::tr("Cluster key"),
+            SetupState::ToDo,
+            Text::tr("The cluster needs its own age key to decrypt the applications' secrets."),
+            {SetupFix::CreateClusterKey}};
+    }
+    co_return check;
+}
+
+Async<SetupCheck> checkOtherSecrets(SitePointer site)
+{
+    SetupCheck check {SetupTopic::Secrets};
+    for (const NeededSecret &secret : neededSecrets(site->castle)) {
+        CASTELLO_CO_TRY(value, site->keys->read(secret.entry));
+        SetupRow row {secret.entry,
+            SetupState::ToDo,
+            Text::tr("%1: missing."),
+            {SetupFix::EnterSecret},
+            secret.entry};
+        if (value) {
+            const bool isValid = secret.accepts(KeptLogin::parse(*value).credentials);
+            row.state = isValid ? SetupState::Ready : SetupState::Failed;
+            row.text = isValid ? Text::tr("%1: saved, not tested.")
+                               : Text::tr("%1: the saved value has the wrong format.");
+        }
+        row.text = row.text.arg(secret.purpose);
+        check.rows << row;
+    }
+    co_return check;
+}
+
+/// A check that could not be made is a failed check. Errors: Cancelled.
+Async<void> reportWhenDone(SetupTopic topic, Async<SetupCheck> running, ReportCheck report)
+{
+    const auto check = co_await running;
+    if (!check && check.error().code == ErrorCode::Cancelled) {
+        co_return std::unexpected(check.error());
+    }
+    report(check
+            ? *check
+            : SetupCheck {topic,
+                  {{{}, SetupState::Failed, check.error().toString(), {SetupFix::CheckAgain}}}});
+    co_return {};
+}
+
+} // namespace
+
+SetupState SetupCheck::state() const
+{
+    return rows.isEmpty() ? SetupState::Unchecked
+                          : std::ranges::max_element(rows, {}, &SetupRow::state)->state;
+}
+
+QList<SetupTopic> setupTopicsOf(const Castle &castle)
+{
+    QList<SetupTopic> topics {SetupTopic::Provider};
+    if (!hasAssignedAddresses(castle)) {
+        topics << SetupTopic::Addresses;
+    }
+    topics << SetupTopic::AgeKey;
+    if (hasFlux(castle) || castle.gitops.infrastructure) {
+        topics << SetupTopic::Git;
+    }
+    if (hasFlux(castle) && castle.gitops.workloads->remote.startsWith(u"ssh://")) {
+        topics << SetupTopic::DeployKey;
+    }
+    if (!neededSecrets(castle).isEmpty()) {
+        topics << SetupTopic::Secrets;
+    }
+    return topics;
+}
+
+Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token stop)
+{
+    const auto site = openRealFiles(request);
+    if (!site) {
+        co_return std::unexpected(site.error());
+    }
+    if (const auto entry = co_await request.keys->read(kOperatorIdentityName); !entry) {
+        report({SetupTopic::KeyStore,
+            {{{},
+                SetupState::Failed,
+                entry.error().toString(),
+                {SetupFix::UsePassphraseFile, SetupFix::CheckAgain}}}});
+        co_return {};
+    }
+    // The checks that need no network come first.
+    const QList<SetupTopic> topics = setupTopicsOf(request.castle);
+    CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::AgeKey, checkAgeKey(*site), report));
+    if (topics.contains(SetupTopic::Secrets)) {
+        CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::Secrets, checkOtherSecrets(*site), report));
+    }
+    const auto cluster = co_await observeVms(request, stop);
+    if (cluster) {
+        CASTELLO_CO_CHECK(
+            reportWhenDone(SetupTopic::Provider, checkProviders(*cluster, stop), report));
+    } else {
+        report(unreachedProviders(request.castle, cluster.error()));
+    }
+    if (topics.contains(SetupTopic::Addresses) && cluster) {
+        CASTELLO_CO_CHECK(
+            reportWhenDone(SetupTopic::Addresses, scanAddresses(*cluster, stop), report));
+    } else if (topics.contains(SetupTopic::Addresses)) {
+        report({SetupTopic::Addresses,
+            {{{},
+                SetupState::Unchecked,
+                Text::tr("Connect to the server first, so that the scan can leave out the "
+                         "cluster's own machines.")}}});
+    }
+    if (topics.contains(SetupTopic::Git)) {
+        CASTELLO_CO_CHECK(findTokens(*site, request.logins, stop));
+        CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::Git, checkRepositories(*site, stop), report));
+    }
+    if (topics.contains(SetupTopic::DeployKey)) {
+        CASTELLO_CO_CHECK(
+            reportWhenDone(SetupTopic::DeployKey, checkDeployKey(*site, stop), report));
+    }
+    co_return {};
+}
+
+} // namespace castello

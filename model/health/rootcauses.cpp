@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "model/health/rootcauses.h"
+
+#include "model/base/text.h"
+
+#include <QMap>
+
+#include <algorithm>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool explains(const HealthItem &cause, const HealthItem &effect)
+{
+    if (cause.state != HealthState::Failed || cause.kind >= effect.kind) {
+        return false;
+    }
+    const bool isInside = !cause.items.isEmpty() && concerns(effect.items, cause.items.first());
+    switch (cause.kind) {
+    case HealthKind::Provider:
+        return effect.kind == HealthKind::Host && isInside;
+    case HealthKind::Host:
+        return effect.kind == HealthKind::Machine && effect.state == HealthState::Failed
+            && isInside;
+    case HealthKind::Machine:
+        return effect.downMachines.contains(cause.name)
+            || (effect.kind == HealthKind::Service && isInside);
+    case HealthKind::Etcd:
+        return effect.kind == HealthKind::KubernetesApi;
+    default:
+        return false;
+    }
+}
+
+/// It ends, because a cause is of an earlier kind than its effect.
+const HealthItem *rootOf(const HealthItem &item, const QList<HealthItem> &troubles)
+{
+    const auto cause = std::ranges::find_if(
+        troubles, [&item](const HealthItem &other) { return explains(other, item); });
+    return cause == troubles.cend() ? &item : rootOf(*cause, troubles);
+}
+
+} // namespace
+
+QList<RootCause> rootCausesOf(const QList<HealthItem> &troubles)
+{
+    QMap<const HealthItem *, RootCause> groups; // addresses in one list keep its order
+    for (const HealthItem &item : troubles) {
+        const HealthItem *root = rootOf(item, troubles);
+        if (root == &item) {
+            groups[root].cause = item;
+        } else {
+            groups[root].effects.append(item);
+        }
+    }
+    return groups.values();
+}
+
+BackupSummary backupSummaryOf(const QList<HealthItem> &items)
+{
+    BackupSummary summary;
+    for (const HealthItem &item : items) {
+        if (item.kind != HealthKind::Volume || !item.type.isEmpty()) {
+            continue;
+        }
+        summary.volumes.append(item.name);
+        if (item.lastBackup.isValid()) {
+            summary.oldest = summary.backedUp++ == 0 ? item.lastBackup
+                                                     : std::min(summary.oldest, item.lastBackup);
+        }
+    }
+    return summary;
+}
+
+QString agoText(const QDateTime &time, const QDateTime &now)
+{
+    return Text::tr("%1 ago").arg(ageText({.name = {}, .since = time}, now));
+}
+
+QStringList healthPhrases(const QList<HealthItem> &items, const QDateTime &now)
+{
+    QMap<HealthKind, HealthState> worst;
+    for (const HealthItem &item : items) {
+        const bool isFluxController
+            = item.kind == HealthKind::Workload && item.name.startsWith(u"flux-system/");
+        const HealthKind kind = isFluxController ? HealthKind::Flux : item.kind;
+        if (kind == HealthKind::Etcd || kind == HealthKind::Flux) {
+            worst[kind] = std::max(worst[kind], item.state);
+        }
+    }
+    QStringList phrases;
+    for (const auto &[kind, state] : worst.asKeyValueRange()) {
+        phrases << (kind == HealthKind::Etcd ? u"etcd: "_s : u"Flux: "_s) + toText(state).toLower();
+    }
+    if (const BackupSummary backups = backupSummaryOf(items); !backups.volumes.isEmpty()) {
+        const int missing = int(backups.volumes.size()) - backups.backedUp;
+        phrases << (missing > 0 ? Text::tr("%n volume(s) without a backup", nullptr, missing)
+                                : Text::tr("backup %1").arg(agoText(backups.oldest, now)));
+    }
+    return phrases;
+}
+
+} // namespace castello
