@@ -65,7 +65,7 @@ add_subdirectory(widgets)
 add_subdirectory(window)
 target_link_libraries(castello_window
     PUBLIC castello_canvas castello_canvasplugin castello_workspace castello_theme castello_app Qt6::Widgets
-    PRIVATE Qt6::QuickWidgets Qt6::Concurrent KF6::SyntaxHighlighting)
+    PRIVATE castello_archive Qt6::QuickWidgets Qt6::Concurrent KF6::SyntaxHighlighting)
 if(UNIX AND NOT APPLE)
     find_package(Qt6 REQUIRED COMPONENTS DBus)
     target_link_libraries(castello_window PRIVATE Qt6::DBus)

@@ -102,6 +102,14 @@
         <source>Not deployed yet:  %1</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Discard…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Discard an edit that is not deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>QAbstractSpinBox</name>
@@ -744,99 +752,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::ConsentDialog</name>
-    <message>
-        <source>Destroy %1?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Deploy %1?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>In %1. It takes about %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>In %1. It takes about %2, and can be cancelled and resumed at any time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>What is lost</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1: VM and disks</source>
-        <comment>what is lost</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>machine: what is lost of it</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>These simulated machines and everything on them are permanently deleted.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>These machines and everything on them are permanently deleted. The data cannot be recovered.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The drawing, the secrets and what is in Git stay: you can deploy again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Type the castle&apos;s &amp;name, %1, to confirm:</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Name of the castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Destroy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Type %1 above first</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the lab: machines and Git are simulated, and nothing leaves this computer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Volumes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Destroy &amp;without a last backup</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>These machines and their disks are permanently deleted; of the volumes only backups stay.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Accept the loss of this data</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Accept the loss of data above first</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::Crypto</name>
     <message>
         <source>the cryptographic library failed; try again</source>
@@ -859,6 +774,17 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
             <numerusform>no answer within %n second</numerusform>
             <numerusform>no answer within %n seconds</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>castello::DeployOutlook</name>
+    <message>
+        <source>Check the impact</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What Deploy will do</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -1226,7 +1152,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Export…</source>
+        <source>&amp;Export the diagram…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1411,7 +1337,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
+        <source>Drills run in the lab only: choose it as the target, and deploy there.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1495,6 +1421,84 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>No matching events in the last week.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::ExportCommands</name>
+    <message>
+        <source>Save all files…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writes the Talos configs and Flux manifests, with their secrets encrypted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save the talosconfig…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writes the secret file that talosctl needs to reach the machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create a bug report…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Collects the log and the cluster&apos;s state without secrets, and shows them before saving</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the Flux repository…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finds what would fail or be slow if a new cluster started from the workloads repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose where to create the folder of generated files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writing the files…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save the talosconfig</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bug report</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Collecting the report…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is the whole report. Secrets were removed; the names and addresses of your machines and servers were not. Castello does not send it anywhere.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the workloads repository…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n finding(s) in %1</source>
+        <translation>
+            <numerusform>%n finding in %1</numerusform>
+            <numerusform>%n findings in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checked: %1, %2.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1706,6 +1710,32 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::FileOwner</name>
+    <message>
+        <source>Show in Design</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This file belongs to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Edits since the last deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its other files</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::FilePage</name>
     <message>
         <source>Copy</source>
@@ -1740,28 +1770,51 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copies the text shown</source>
+        <source>Lines</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Saves the text shown in a file</source>
+        <source>Whole file</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open files</source>
+        <source>Changes</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>File</source>
+        <source>Compare: deployed</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Difference to disk</source>
+        <source>Compare: on disk</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Difference to last deploy</source>
+        <source>Do not compare</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Previous change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Editable</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s) changed</source>
+        <translation>
+            <numerusform>%n line changed</numerusform>
+            <numerusform>%n lines changed</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1771,7 +1824,21 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Filter files</source>
+        <source>Find a file or a line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All</source>
+        <comment>files</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed %1</source>
+        <comment>files</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save all files…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2308,6 +2375,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Show on the canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>By root cause</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All items</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3174,7 +3249,23 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
+        <source>Inspector</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The text of the castle cannot be read now. Correct it in Code, then edit here again.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3203,6 +3294,17 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Name, address or %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::JobCommands</name>
+    <message>
+        <source>Another operation is running. Wait for it or stop it, then try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3553,46 +3655,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
-    <name>castello::MainToolBar</name>
-    <message>
-        <source>Main toolbar</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Where Deploy and Destroy work: in the lab, a simulation on this computer, or at the castle&apos;s own providers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Lab (rehearsal)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Providers: none yet</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pr&amp;ovider</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>New</source>
-        <comment>castle</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Lab as %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 (real account)</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>castello::MainWindow</name>
     <message>
         <source>&amp;Undo</source>
@@ -3730,6 +3792,149 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Shows Castello’s calls to servers, and the steps of its runs</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Menu bar</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows the menus in a bar of their own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle does not use %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set-up checklist</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switches to the real target, and checks credentials, addresses, keys and Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::MaintenanceCommands</name>
+    <message>
+        <source>Back up now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backs up every Longhorn volume, and waits for the result</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backing up the volumes…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run due maintenance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes a due etcd snapshot, updates the list of volumes, and renews exported configs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running due maintenance…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recover etcd…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restores etcd after it has lost its quorum for good</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recover etcd from a file…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restores etcd from a snapshot that you choose</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose an etcd snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Adopt a VM…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Makes an existing, stopped VM one of the castle&apos;s machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add Backups from the palette first, and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the members of etcd…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recovering etcd…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recover etcd of %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recover</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Type the castle&apos;s name, %1, to confirm</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name does not match.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every machine of the castle has a VM. Add a machine first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Adopt a VM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The VM must be stopped. The next step shows what changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the ID of the VM.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the VM…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Adopt VM %1 as %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Adopt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Adopting the VM…</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Mebibytes</name>
@@ -3746,6 +3951,49 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::MoveCommand</name>
+    <message>
+        <source>Move to another provider…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploys the cluster there with its data, then destroys it here</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no other provider: add a cloud from the palette</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The volumes move through their backups in an S3 bucket. The next step shows the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move without the volumes, and lose their data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Planning the move…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting the move…</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::NameEditor</name>
     <message>
         <source>New name</source>
@@ -3755,7 +4003,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::NowBox</name>
     <message>
-        <source>Now</source>
+        <source>There is no live data for this selection. Deploy the castle, and select one item.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3992,7 +4240,23 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a volume in Health</source>
+        <source>An operation is still running. Close anyway?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster stays as it is now until you start the operation again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no Longhorn volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The next step lists the volume&apos;s backups.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4040,6 +4304,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>The text has errors; fix them first.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Nothing matches. Any chart can be added as “Other Helm chart”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find a part or a chart</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::PaletteTile</name>
@@ -4083,7 +4355,39 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Canvas</source>
+        <source>Design</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows the canvas with the palette and the inspector</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows the castle file and the generated files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows health, logs, usage and backups of the running cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens or closes Problems, Plan, Run and History</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows or hides the panel %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4091,10 +4395,6 @@ Click to add it, or drag it onto the canvas.</source>
     <name>castello::PassphrasePrompt</name>
     <message>
         <source>no passphrase was given</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4627,6 +4927,188 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>&amp;Later</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::ReviewSheet</name>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minute</numerusform>
+            <numerusform>%n minutes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On %1. Roughly %2 (estimate).</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Destroy %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Destroy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy and reboot %n node(s)</source>
+        <translation>
+            <numerusform>&amp;Deploy and reboot %n node</numerusform>
+            <numerusform>&amp;Deploy and reboot %n nodes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Move</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move %1 to %2?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deployed first: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Destroyed afterwards: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle file, its secrets, Git and the backups stay.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You can pause between steps, or cancel and resume later.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Accept the loss of this data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Destroy &amp;without a last backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Type the castle&apos;s &amp;name, %1, to confirm:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accept the loss of data above first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Type %1 above first</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::RootCauseView</name>
+    <message numerus="yes">
+        <source>“All items” lists %n more.</source>
+        <translation>
+            <numerusform>“All items” lists %n more.</numerusform>
+            <numerusform>“All items” lists %n more.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>First seen %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>explains %n other problem(s)</source>
+        <translation>
+            <numerusform>explains %n other problem</numerusform>
+            <numerusform>explains %n other problems</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Impact</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is not possible now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reschedule the pods of %1…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes API</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos services</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Certificates</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5275,19 +5757,51 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Deploy</source>
+        <source>&amp;Deploy…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Key file</source>
+        <source>Choose the lab as the target first</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The credentials are in an encrypted file. Its passphrase:</source>
+        <source>Create the passphrase file</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose the lab as provider first</source>
+        <source>Unlock the passphrase file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your secrets are stored in one encrypted file. Nobody can recover them without this passphrase.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your secrets are stored in an encrypted file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unlock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Passphrase</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Repeat the passphrase</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a passphrase.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The two passphrases differ.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5419,6 +5933,10 @@ After: %2</source>
         <source>Cop&amp;y the command</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Open the checklist</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunPanel</name>
@@ -5545,6 +6063,133 @@ After: %2</source>
     </message>
     <message>
         <source>Select a machine or a step to see its messages</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::SecretCommands</name>
+    <message>
+        <source>Enter a secret…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saves a token, a password or keys in the key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow a secret for another server…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A secret is sent only to the servers that it is allowed for</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove a secret…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deletes an entry of the key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import Talos secrets…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Takes over an existing cluster&apos;s secrets.yaml or control plane config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose secrets.yaml or a control plane config</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Importing the secrets…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a secret</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is saved in the key store, never in the castle file, and replaces an earlier value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access key ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secret access key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a URL that begins with https://.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill in every field.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter both parts, separated by a colon: ID:SECRET.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is saved in the key store.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow a secret for another server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Any castle file can then send this secret to that server. Allow only your own servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Server, as https://HOST:PORT</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove a secret</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Other castles may use the same entry.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is no longer in the key store.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Updating the key store…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5745,6 +6390,282 @@ After: %2</source>
     </message>
 </context>
 <context>
+    <name>castello::SetupFixes</name>
+    <message>
+        <source>The public key is on the clipboard.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose your age key file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back up the age key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saving the key…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the cluster&apos;s age key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a passphrase file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello then stores your secrets in one encrypted file instead of the system keychain. You choose its passphrase when the first secret is saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use this file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New or existing file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the full path of a file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Workloads repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Infrastructure repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the repository at your Git host first; it can be empty. An SSH URL uses your ssh-agent or the keys in ~/.ssh. For an HTTPS URL, the checklist asks for a token.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test connection</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the server&apos;s SSH key…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the SSH key of %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare this fingerprint with those that your Git host publishes:
+
+%1
+
+The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::SetupPage</name>
+    <message>
+        <source>Castle file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It describes the cluster, and holds no secrets.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Key store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Server and credentials</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello creates the machines through the provider&apos;s API.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free IP addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No other device may use the cluster&apos;s static addresses.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>age key and its backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It decrypts every secret of the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Git repositories</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello pushes to them. Flux pulls the workloads.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux needs it to read the workloads repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>They are saved in the key store, never in the castle file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show problems</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a passphrase file…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit the addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add my key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back up…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the URL…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Verify the server…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy public key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter secret…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To do</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check all again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Progress of the set-up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>‹ Back to the canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Finish these steps, then press Deploy. Nothing here creates a VM, and the simulated lab needs none of it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the checklist</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::SetupStatus</name>
+    <message>
+        <source>Set up for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There are unsaved changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save the castle in a folder of its own. Its encrypted secrets are stored beside it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n error(s).</source>
+        <translation>
+            <numerusform>The castle has %n error.</numerusform>
+            <numerusform>The castle has %n errors.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>castello::Sharing</name>
     <message>
         <source>secrets.operators of the castle has none of your age recipients, so that you could not read its secrets any more; add yours, or let an operator who stays do this</source>
@@ -5790,6 +6711,14 @@ After: %2</source>
     </message>
     <message>
         <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (simulated)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lab (simulated)</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5924,11 +6853,6 @@ After: %2</source>
     </message>
     <message>
         <source>refreshing…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Providers</source>
-        <comment>status bar</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6174,6 +7098,21 @@ After: %2</source>
     </message>
     <message>
         <source>The machine sent an archive that cannot be read; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::TargetSwitch</name>
+    <message>
+        <source>Target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy to a simulation on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy to real machines</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -15733,6 +16672,18 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
+        <source>Discard the new %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restore the removed %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Discard the edits of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>%1 ago</source>
         <translation type="unfinished"></translation>
     </message>
@@ -16104,23 +17055,322 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The next deploy brings this line</source>
+        <source>Other Helm chart</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No difference: this is what was deployed last.</source>
+        <source>A static site. Flux runs the newest image that its repository builds.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
+        <source>An operator for PostgreSQL databases.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
+        <source>A web dashboard for Kubernetes.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Not on disk yet. “%1” writes it to %2.</source>
+        <source>Restarts annotated workloads when their ConfigMaps or Secrets change.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>GitOps and apps</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Helm charts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drawing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit Helm values…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit Talos patches…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Helm values of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos patches of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This YAML is stored in the castle file as %1, so it must not contain secrets. Changed parts are stored without comments; to keep comments, edit the castle file in Code.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tab indents. Escape, then Tab leaves the text.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No Longhorn volumes were found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Last backup %1, for %2 of %n volume(s)</source>
+        <translation>
+            <numerusform>Last backup %1, for %2 of %n volume</numerusform>
+            <numerusform>Last backup %1, for %2 of %n volumes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not on disk yet: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no deploy from this computer to compare with.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changed by the last edit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create with %1 vCPU and %2 of memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deleted: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM and disks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reboot(s)</source>
+        <translation>
+            <numerusform>%n reboot</numerusform>
+            <numerusform>%n reboots</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Diff</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Closes the review, and shows the changes of %1 in Code</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS credentials for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the keys of an IAM user that has Castello&apos;s policy; they are saved in the key store. Or name a profile of the AWS CLI.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access key ID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secret access key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Profile, instead of keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the IAM policy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter either the two keys or a profile.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect to AWS…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the AWS access keys or profile, and offers the IAM policy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos images on the hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A deploy downloads missing images. For hosts without internet access, download the image from its URL and upload it here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete unused images…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Upload the missing image…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %n unused image(s)?</source>
+        <translation>
+            <numerusform>Delete %n unused image?</numerusform>
+            <numerusform>Delete %n unused images?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the hosts…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unused</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos images…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lists, deletes and uploads the Talos images on the Proxmox VE hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>setup,token,secret,credentials,age key,deploy key,git,ssh</source>
+        <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>token,password,credentials,keys</source>
+        <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>upgrade,update</source>
+        <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle was not edited since the last deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Discard a pending edit…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gives one item the settings of the last deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files are in %1. Their secrets are those of the simulated lab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files are in %1. Those with secrets are encrypted with SOPS.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files were changed by hand and were not replaced: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files are no longer part of the castle: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The talosconfig is in %1. Only you can read it, and it is valid for a year.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no workloads repository. Add Flux from the palette.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The workloads repository is empty. Deploy first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Backed up %1 of %n volume(s).</source>
+        <translation>
+            <numerusform>Backed up %1 of %n volume.</numerusform>
+            <numerusform>Backed up %1 of %n volumes.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recovering etcd: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>etcd is recovered. Deploy now to create any missing control planes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Then restart these workers one at a time: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Moving %1, stage %2 of 3: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The move did not finish. Start it again to continue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster now runs as %1. Choose its target in the top bar to see it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name of the key store entry</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the name of the entry.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This entry holds your age key. Manage it in the set-up checklist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your age key is in %1, not encrypted. Keep that file safe, and on another device.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maintenance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drills</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -16213,6 +17463,48 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>E&amp;xport as OpenTofu project…</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::TopBar</name>
+    <message>
+        <source>Mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Top bar</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Main menu</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Main menu (F10)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pending change(s)</source>
+        <translation>
+            <numerusform>%n pending change</numerusform>
+            <numerusform>%n pending changes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Castle: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -16376,6 +17668,10 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>Asking the Image Factory…</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Edit the versions</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::VmSteps</name>
@@ -16510,28 +17806,43 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Preview</source>
+        <source>Sidebar</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Text</source>
-        <comment>panel</comment>
+        <source>Monitoring</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Problems (%1)</source>
+        <source>Activity</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Shows or hides the panel %1</source>
+        <source>Maximise</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open or fold the &amp;bottom panels</source>
+        <source>Close the activity panel</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Folds the panels below the canvas to their tabs, or opens them again</source>
+        <source>Canvas</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castle file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Generated files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set-up checklist</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -16543,6 +17854,17 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>The tag “%1” is not known here; remove it</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::YamlTab</name>
+    <message>
+        <source>Text of the file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open in Code</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

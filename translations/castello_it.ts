@@ -102,6 +102,14 @@
         <source>Not deployed yet:  %1</source>
         <translation>Non ancora applicato:  %1</translation>
     </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Scarta…</translation>
+    </message>
+    <message>
+        <source>Discard an edit that is not deployed</source>
+        <translation>Scarta una modifica in sospeso</translation>
+    </message>
 </context>
 <context>
     <name>QAbstractSpinBox</name>
@@ -318,11 +326,11 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Select an application, or a workload in Health</source>
-        <translation>Seleziona un’applicazione, o un workload in Salute</translation>
+        <translation>Seleziona un’applicazione, o un workload in Stato</translation>
     </message>
     <message>
         <source>Select a machine or an application, or a service or workload in Health</source>
-        <translation>Seleziona una macchina o un’applicazione, oppure un servizio o un workload in Salute</translation>
+        <translation>Seleziona una macchina o un’applicazione, oppure un servizio o un workload in Stato</translation>
     </message>
     <message>
         <source>A terminal needs the castle&apos;s file: save it first</source>
@@ -746,99 +754,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
-    <name>castello::ConsentDialog</name>
-    <message>
-        <source>Destroy %1?</source>
-        <translation>Distruggere %1?</translation>
-    </message>
-    <message>
-        <source>Deploy %1?</source>
-        <translation>Eseguire il deploy di %1?</translation>
-    </message>
-    <message>
-        <source>In %1. It takes about %2.</source>
-        <translation>Dove: %1. Durata: circa %2.</translation>
-    </message>
-    <message>
-        <source>In %1. It takes about %2, and can be cancelled and resumed at any time.</source>
-        <translation>Dove: %1. Durata: circa %2; si può annullare e riprendere in qualsiasi momento.</translation>
-    </message>
-    <message>
-        <source>What is lost</source>
-        <translation>Che cosa va perso</translation>
-    </message>
-    <message>
-        <source>%1: VM and disks</source>
-        <comment>what is lost</comment>
-        <translation>%1: VM e dischi</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>machine: what is lost of it</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>These simulated machines and everything on them are permanently deleted.</source>
-        <translation>Queste macchine simulate e tutto ciò che contengono vengono eliminati definitivamente.</translation>
-    </message>
-    <message>
-        <source>These machines and everything on them are permanently deleted. The data cannot be recovered.</source>
-        <translation>Queste macchine e tutto ciò che contengono vengono eliminati definitivamente. I dati non sono recuperabili.</translation>
-    </message>
-    <message>
-        <source>The drawing, the secrets and what is in Git stay: you can deploy again.</source>
-        <translation>Il disegno, i segreti e ciò che è in Git restano: puoi rifare il deploy.</translation>
-    </message>
-    <message>
-        <source>Type the castle&apos;s &amp;name, %1, to confirm:</source>
-        <translation>Per confermare, digita il &amp;nome del castello, %1:</translation>
-    </message>
-    <message>
-        <source>Name of the castle</source>
-        <translation>Nome del castello</translation>
-    </message>
-    <message>
-        <source>&amp;Cancel</source>
-        <translation>&amp;Annulla</translation>
-    </message>
-    <message>
-        <source>&amp;Destroy</source>
-        <translation>&amp;Distruggi</translation>
-    </message>
-    <message>
-        <source>&amp;Deploy</source>
-        <translation>Esegui il &amp;deploy</translation>
-    </message>
-    <message>
-        <source>Type %1 above first</source>
-        <translation>Digita prima %1 qui sopra</translation>
-    </message>
-    <message>
-        <source>the lab: machines and Git are simulated, and nothing leaves this computer</source>
-        <translation>il lab: macchine e Git sono simulati, e nulla lascia questo computer</translation>
-    </message>
-    <message>
-        <source>Volumes</source>
-        <translation>Volumi</translation>
-    </message>
-    <message>
-        <source>Destroy &amp;without a last backup</source>
-        <translation>Distruggi sen&amp;za un ultimo backup</translation>
-    </message>
-    <message>
-        <source>These machines and their disks are permanently deleted; of the volumes only backups stay.</source>
-        <translation>Queste macchine e i loro dischi vengono eliminati per sempre; dei volumi restano solo i backup.</translation>
-    </message>
-    <message>
-        <source>&amp;Accept the loss of this data</source>
-        <translation>&amp;Accetto la perdita di questi dati</translation>
-    </message>
-    <message>
-        <source>Accept the loss of data above first</source>
-        <translation>Prima accetta la perdita dei dati qui sopra</translation>
-    </message>
-</context>
-<context>
     <name>castello::Crypto</name>
     <message>
         <source>the cryptographic library failed; try again</source>
@@ -861,6 +776,17 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
             <numerusform>nessuna risposta entro %n secondo</numerusform>
             <numerusform>nessuna risposta entro %n secondi</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>castello::DeployOutlook</name>
+    <message>
+        <source>Check the impact</source>
+        <translation>Controlla l&apos;impatto</translation>
+    </message>
+    <message>
+        <source>What Deploy will do</source>
+        <translation>Che cosa farà il deploy</translation>
     </message>
 </context>
 <context>
@@ -1228,8 +1154,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Il diagramma è stato copiato come immagine.</translation>
     </message>
     <message>
-        <source>&amp;Export…</source>
-        <translation>&amp;Esporta…</translation>
+        <source>&amp;Export the diagram…</source>
+        <translation>Es&amp;porta il diagramma…</translation>
     </message>
 </context>
 <context>
@@ -1413,8 +1339,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Attendi la fine dell&apos;esecuzione</translation>
     </message>
     <message>
-        <source>Drills run in the lab only: choose it as the provider, and deploy there.</source>
-        <translation>Le esercitazioni si svolgono solo nel lab: sceglilo come provider e fai lì il deploy.</translation>
+        <source>Drills run in the lab only: choose it as the target, and deploy there.</source>
+        <translation>Le esercitazioni funzionano solo nel laboratorio: sceglilo come destinazione ed esegui il deploy.</translation>
     </message>
 </context>
 <context>
@@ -1498,6 +1424,84 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>No matching events in the last week.</source>
         <translation>Nessun evento corrispondente nell&apos;ultima settimana.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::ExportCommands</name>
+    <message>
+        <source>Save all files…</source>
+        <translation>Salva tutti i file…</translation>
+    </message>
+    <message>
+        <source>Writes the Talos configs and Flux manifests, with their secrets encrypted</source>
+        <translation>Scrive le configurazioni Talos e i manifest Flux, con i segreti cifrati</translation>
+    </message>
+    <message>
+        <source>Save the talosconfig…</source>
+        <translation>Salva il talosconfig…</translation>
+    </message>
+    <message>
+        <source>Writes the secret file that talosctl needs to reach the machines</source>
+        <translation>Scrive il file segreto con cui talosctl raggiunge le macchine</translation>
+    </message>
+    <message>
+        <source>Create a bug report…</source>
+        <translation>Crea una segnalazione…</translation>
+    </message>
+    <message>
+        <source>Collects the log and the cluster&apos;s state without secrets, and shows them before saving</source>
+        <translation>Raccoglie il log e lo stato del cluster senza segreti e li mostra prima di salvarli</translation>
+    </message>
+    <message>
+        <source>Check the Flux repository…</source>
+        <translation>Controlla il repository Flux…</translation>
+    </message>
+    <message>
+        <source>Finds what would fail or be slow if a new cluster started from the workloads repository</source>
+        <translation>Trova ciò che fallirebbe o sarebbe lento se un nuovo cluster partisse dal repository dei workload</translation>
+    </message>
+    <message>
+        <source>Choose where to create the folder of generated files</source>
+        <translation>Scegli dove creare la cartella dei file generati</translation>
+    </message>
+    <message>
+        <source>Writing the files…</source>
+        <translation>Scrittura dei file…</translation>
+    </message>
+    <message>
+        <source>Save the talosconfig</source>
+        <translation>Salva il talosconfig</translation>
+    </message>
+    <message>
+        <source>Bug report</source>
+        <translation>Segnalazione di errore</translation>
+    </message>
+    <message>
+        <source>Collecting the report…</source>
+        <translation>Raccolta dei dati…</translation>
+    </message>
+    <message>
+        <source>This is the whole report. Secrets were removed; the names and addresses of your machines and servers were not. Castello does not send it anywhere.</source>
+        <translation>Questa è la segnalazione completa. I segreti sono stati rimossi; i nomi e gli indirizzi di macchine e server no. Castello non la invia a nessuno.</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Salva…</translation>
+    </message>
+    <message>
+        <source>Reading the workloads repository…</source>
+        <translation>Lettura del repository dei workload…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n finding(s) in %1</source>
+        <translation>
+            <numerusform>%n rilievo in %1</numerusform>
+            <numerusform>%n rilievi in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checked: %1, %2.</source>
+        <translation>Controllati: %1, %2.</translation>
     </message>
 </context>
 <context>
@@ -1708,6 +1712,32 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
+    <name>castello::FileOwner</name>
+    <message>
+        <source>Show in Design</source>
+        <translation>Mostra in Progetto</translation>
+    </message>
+    <message>
+        <source>This file belongs to</source>
+        <translation>Questo file appartiene a</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>e %n altro</numerusform>
+            <numerusform>e altri %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Edits since the last deploy</source>
+        <translation>Modifiche dall&apos;ultimo deploy</translation>
+    </message>
+    <message>
+        <source>Its other files</source>
+        <translation>Gli altri suoi file</translation>
+    </message>
+</context>
+<context>
     <name>castello::FilePage</name>
     <message>
         <source>Copy</source>
@@ -1742,28 +1772,51 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Rivela i &amp;segreti…</translation>
     </message>
     <message>
-        <source>Copies the text shown</source>
-        <translation>Copia il testo mostrato</translation>
+        <source>Lines</source>
+        <translation>Righe</translation>
     </message>
     <message>
-        <source>Saves the text shown in a file</source>
-        <translation>Salva il testo mostrato in un file</translation>
+        <source>Whole file</source>
+        <translation>Tutto il file</translation>
     </message>
     <message>
-        <source>Open files</source>
-        <translation>File aperti</translation>
+        <source>Changes</source>
+        <translation>Modifiche</translation>
     </message>
     <message>
-        <source>File</source>
-        <translation>File</translation>
+        <source>Compare: deployed</source>
+        <translation>Confronta: deploy</translation>
     </message>
     <message>
-        <source>Difference to disk</source>
-        <translation>Differenza rispetto al disco</translation>
+        <source>Compare: on disk</source>
+        <translation>Confronta: disco</translation>
     </message>
     <message>
-        <source>Difference to last deploy</source>
-        <translation>Differenza rispetto all&apos;ultimo deploy</translation>
+        <source>Do not compare</source>
+        <translation>Nessun confronto</translation>
+    </message>
+    <message>
+        <source>Previous change</source>
+        <translation>Modifica precedente</translation>
+    </message>
+    <message>
+        <source>Next change</source>
+        <translation>Modifica successiva</translation>
+    </message>
+    <message>
+        <source>Editable</source>
+        <translation>Modificabile</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Sola lettura</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s) changed</source>
+        <translation>
+            <numerusform>%n riga modificata</numerusform>
+            <numerusform>%n righe modificate</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1773,8 +1826,22 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>File</translation>
     </message>
     <message>
-        <source>Filter files</source>
-        <translation>Filtra i file</translation>
+        <source>Find a file or a line</source>
+        <translation>Cerca un file o una riga</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <comment>files</comment>
+        <translation>Tutti</translation>
+    </message>
+    <message>
+        <source>Changed %1</source>
+        <comment>files</comment>
+        <translation>Modificati %1</translation>
+    </message>
+    <message>
+        <source>Save all files…</source>
+        <translation>Salva tutti i file…</translation>
     </message>
 </context>
 <context>
@@ -2280,7 +2347,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Filter the health list</source>
-        <translation>Filtra l’elenco di Salute</translation>
+        <translation>Filtra l’elenco di Stato</translation>
     </message>
     <message>
         <source>Actions</source>
@@ -2288,7 +2355,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Health</source>
-        <translation>Salute</translation>
+        <translation>Stato</translation>
     </message>
     <message>
         <source>Cause, consequence and remedy</source>
@@ -2313,6 +2380,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Show on the canvas</source>
         <translation>Mostra nel canvas</translation>
+    </message>
+    <message>
+        <source>By root cause</source>
+        <translation>Per causa</translation>
+    </message>
+    <message>
+        <source>All items</source>
+        <translation>Tutte le voci</translation>
     </message>
 </context>
 <context>
@@ -3175,11 +3250,27 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Health</source>
-        <translation>Salute</translation>
+        <translation>Stato</translation>
     </message>
     <message>
-        <source>The text of the castle cannot be read now. Correct it in the text view, then edit here again.</source>
-        <translation>Al momento il testo del castello non è leggibile. Correggilo nella vista testo, poi riprendi qui le modifiche.</translation>
+        <source>Inspector</source>
+        <translation>Ispettore</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>Stato</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Eventi</translation>
+    </message>
+    <message>
+        <source>The text of the castle cannot be read now. Correct it in Code, then edit here again.</source>
+        <translation>Il testo del castello ora non è leggibile. Correggilo in Codice, poi torna a modificare qui.</translation>
     </message>
 </context>
 <context>
@@ -3208,6 +3299,17 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Name, address or %1</source>
         <translation>Nome, indirizzo o %1</translation>
+    </message>
+</context>
+<context>
+    <name>castello::JobCommands</name>
+    <message>
+        <source>Another operation is running. Wait for it or stop it, then try again.</source>
+        <translation>È in corso un&apos;altra operazione. Attendi che finisca o fermala, poi riprova.</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>In&amp;terrompi</translation>
     </message>
 </context>
 <context>
@@ -3557,46 +3659,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
-    <name>castello::MainToolBar</name>
-    <message>
-        <source>Main toolbar</source>
-        <translation>Barra degli strumenti principale</translation>
-    </message>
-    <message>
-        <source>Provider</source>
-        <translation>Provider</translation>
-    </message>
-    <message>
-        <source>Where Deploy and Destroy work: in the lab, a simulation on this computer, or at the castle&apos;s own providers</source>
-        <translation>Dove operano Deploy e Distruggi: nel lab, una simulazione su questo computer, o presso i provider del castello</translation>
-    </message>
-    <message>
-        <source>Lab (rehearsal)</source>
-        <translation>Lab (prova)</translation>
-    </message>
-    <message>
-        <source>Providers: none yet</source>
-        <translation>Provider: ancora nessuno</translation>
-    </message>
-    <message>
-        <source>Pr&amp;ovider</source>
-        <translation>Pr&amp;ovider</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <comment>castle</comment>
-        <translation>Nuovo</translation>
-    </message>
-    <message>
-        <source>Lab as %1</source>
-        <translation>Lab come %1</translation>
-    </message>
-    <message>
-        <source>%1 (real account)</source>
-        <translation>%1 (account reale)</translation>
-    </message>
-</context>
-<context>
     <name>castello::MainWindow</name>
     <message>
         <source>&amp;Undo</source>
@@ -3734,6 +3796,149 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Shows Castello’s calls to servers, and the steps of its runs</source>
         <translation>Mostra le chiamate di Castello ai server e i passi delle sue esecuzioni</translation>
     </message>
+    <message>
+        <source>Menu bar</source>
+        <translation>Barra dei menu</translation>
+    </message>
+    <message>
+        <source>Shows the menus in a bar of their own</source>
+        <translation>Mostra i menu in una barra separata</translation>
+    </message>
+    <message>
+        <source>The castle does not use %1</source>
+        <translation>Il castello non usa %1</translation>
+    </message>
+    <message>
+        <source>Set-up checklist</source>
+        <translation>Lista di configurazione</translation>
+    </message>
+    <message>
+        <source>Switches to the real target, and checks credentials, addresses, keys and Git</source>
+        <translation>Passa alla destinazione reale e controlla credenziali, indirizzi, chiavi e Git</translation>
+    </message>
+</context>
+<context>
+    <name>castello::MaintenanceCommands</name>
+    <message>
+        <source>Back up now</source>
+        <translation>Esegui il backup</translation>
+    </message>
+    <message>
+        <source>Backs up every Longhorn volume, and waits for the result</source>
+        <translation>Esegue il backup di ogni volume Longhorn e ne attende l&apos;esito</translation>
+    </message>
+    <message>
+        <source>Backing up the volumes…</source>
+        <translation>Backup dei volumi…</translation>
+    </message>
+    <message>
+        <source>Run due maintenance</source>
+        <translation>Esegui la manutenzione prevista</translation>
+    </message>
+    <message>
+        <source>Takes a due etcd snapshot, updates the list of volumes, and renews exported configs</source>
+        <translation>Crea lo snapshot di etcd previsto, aggiorna l&apos;elenco dei volumi e rinnova le configurazioni esportate</translation>
+    </message>
+    <message>
+        <source>Running due maintenance…</source>
+        <translation>Manutenzione in corso…</translation>
+    </message>
+    <message>
+        <source>Recover etcd…</source>
+        <translation>Ripristina etcd…</translation>
+    </message>
+    <message>
+        <source>Restores etcd after it has lost its quorum for good</source>
+        <translation>Ripristina etcd dopo la perdita definitiva del quorum</translation>
+    </message>
+    <message>
+        <source>Recover etcd from a file…</source>
+        <translation>Ripristina etcd da un file…</translation>
+    </message>
+    <message>
+        <source>Restores etcd from a snapshot that you choose</source>
+        <translation>Ripristina etcd da uno snapshot a tua scelta</translation>
+    </message>
+    <message>
+        <source>Choose an etcd snapshot</source>
+        <translation>Scegli uno snapshot di etcd</translation>
+    </message>
+    <message>
+        <source>Adopt a VM…</source>
+        <translation>Adotta una VM…</translation>
+    </message>
+    <message>
+        <source>Makes an existing, stopped VM one of the castle&apos;s machines</source>
+        <translation>Rende una VM esistente e spenta una macchina del castello</translation>
+    </message>
+    <message>
+        <source>Add Backups from the palette first, and deploy</source>
+        <translation>Aggiungi prima Backup dalla tavolozza ed esegui il deploy</translation>
+    </message>
+    <message>
+        <source>Checking the members of etcd…</source>
+        <translation>Controllo dei membri di etcd…</translation>
+    </message>
+    <message>
+        <source>Recovering etcd…</source>
+        <translation>Ripristino di etcd…</translation>
+    </message>
+    <message>
+        <source>Recover etcd of %1?</source>
+        <translation>Ripristinare etcd di %1?</translation>
+    </message>
+    <message>
+        <source>Recover</source>
+        <translation>Ripristina</translation>
+    </message>
+    <message>
+        <source>Type the castle&apos;s name, %1, to confirm</source>
+        <translation>Per confermare scrivi il nome del castello, %1</translation>
+    </message>
+    <message>
+        <source>The name does not match.</source>
+        <translation>Il nome non corrisponde.</translation>
+    </message>
+    <message>
+        <source>Every machine of the castle has a VM. Add a machine first.</source>
+        <translation>Ogni macchina del castello ha già una VM. Aggiungi prima una macchina.</translation>
+    </message>
+    <message>
+        <source>Adopt a VM</source>
+        <translation>Adotta una VM</translation>
+    </message>
+    <message>
+        <source>The VM must be stopped. The next step shows what changes.</source>
+        <translation>La VM deve essere spenta. Il passo successivo mostra che cosa cambia.</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Rivedi…</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Macchina</translation>
+    </message>
+    <message>
+        <source>Enter the ID of the VM.</source>
+        <translation>Inserisci l&apos;ID della VM.</translation>
+    </message>
+    <message>
+        <source>Reading the VM…</source>
+        <translation>Lettura della VM…</translation>
+    </message>
+    <message>
+        <source>Adopt VM %1 as %2?</source>
+        <translation>Adottare la VM %1 come %2?</translation>
+    </message>
+    <message>
+        <source>&amp;Adopt</source>
+        <translation>A&amp;dotta</translation>
+    </message>
+    <message>
+        <source>Adopting the VM…</source>
+        <translation>Adozione della VM…</translation>
+    </message>
 </context>
 <context>
     <name>castello::Mebibytes</name>
@@ -3750,6 +3955,49 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
+    <name>castello::MoveCommand</name>
+    <message>
+        <source>Move to another provider…</source>
+        <translation>Sposta su un altro provider…</translation>
+    </message>
+    <message>
+        <source>Deploys the cluster there with its data, then destroys it here</source>
+        <translation>Crea lì il cluster con i suoi dati, poi lo distrugge qui</translation>
+    </message>
+    <message>
+        <source>The castle has no other provider: add a cloud from the palette</source>
+        <translation>Il castello non ha altri provider: aggiungi un cloud dalla tavolozza</translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <translation>Sposta %1</translation>
+    </message>
+    <message>
+        <source>The volumes move through their backups in an S3 bucket. The next step shows the plan.</source>
+        <translation>I volumi si spostano tramite i loro backup in un bucket S3. Il passo successivo mostra il piano.</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Rivedi…</translation>
+    </message>
+    <message>
+        <source>Move to</source>
+        <translation>Sposta su</translation>
+    </message>
+    <message>
+        <source>Move without the volumes, and lose their data</source>
+        <translation>Sposta senza i volumi, perdendone i dati</translation>
+    </message>
+    <message>
+        <source>Planning the move…</source>
+        <translation>Pianificazione dello spostamento…</translation>
+    </message>
+    <message>
+        <source>Starting the move…</source>
+        <translation>Avvio dello spostamento…</translation>
+    </message>
+</context>
+<context>
     <name>castello::NameEditor</name>
     <message>
         <source>New name</source>
@@ -3759,8 +4007,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
 <context>
     <name>castello::NowBox</name>
     <message>
-        <source>Now</source>
-        <translation>Ora</translation>
+        <source>There is no live data for this selection. Deploy the castle, and select one item.</source>
+        <translation>Non ci sono dati in tempo reale per questa selezione. Esegui il deploy e seleziona un solo elemento.</translation>
     </message>
 </context>
 <context>
@@ -3920,7 +4168,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Select a machine or an application, or a workload in Health</source>
-        <translation>Seleziona una macchina o un’applicazione, oppure un workload in Salute</translation>
+        <translation>Seleziona una macchina o un’applicazione, oppure un workload in Stato</translation>
     </message>
     <message>
         <source>Select a machine first</source>
@@ -3928,7 +4176,7 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
     <message>
         <source>Select an application, or a Deployment or StatefulSet in Health</source>
-        <translation>Seleziona un’applicazione, oppure un Deployment o uno StatefulSet in Salute</translation>
+        <translation>Seleziona un’applicazione, oppure un Deployment o uno StatefulSet in Stato</translation>
     </message>
     <message>
         <source>Scale</source>
@@ -3996,8 +4244,24 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>%1 è &amp;senza corrente: prosegui</translation>
     </message>
     <message>
-        <source>Select a volume in Health</source>
-        <translation>Seleziona un volume in Salute</translation>
+        <source>An operation is still running. Close anyway?</source>
+        <translation>Un&apos;operazione è ancora in corso. Chiudere comunque?</translation>
+    </message>
+    <message>
+        <source>The cluster stays as it is now until you start the operation again.</source>
+        <translation>Il cluster resta com&apos;è finché non riavvii l&apos;operazione.</translation>
+    </message>
+    <message>
+        <source>The castle has no Longhorn volumes</source>
+        <translation>Il castello non ha volumi Longhorn</translation>
+    </message>
+    <message>
+        <source>The next step lists the volume&apos;s backups.</source>
+        <translation>Il passo successivo elenca i backup del volume.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Avanti</translation>
     </message>
 </context>
 <context>
@@ -4044,6 +4308,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>The text has errors; fix them first.</source>
         <translation>Il testo contiene errori; correggili prima.</translation>
     </message>
+    <message>
+        <source>Nothing matches. Any chart can be added as “Other Helm chart”.</source>
+        <translation>Nessun risultato. Puoi aggiungere qualsiasi chart con «Altro chart Helm».</translation>
+    </message>
+    <message>
+        <source>Find a part or a chart</source>
+        <translation>Cerca parti o chart</translation>
+    </message>
 </context>
 <context>
     <name>castello::PaletteTile</name>
@@ -4089,8 +4361,40 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Mostra il pannello %1 e vi porta la tastiera</translation>
     </message>
     <message>
-        <source>Canvas</source>
-        <translation>Canvas</translation>
+        <source>Design</source>
+        <translation>Progetto</translation>
+    </message>
+    <message>
+        <source>Shows the canvas with the palette and the inspector</source>
+        <translation>Mostra il canvas con la tavolozza e l’ispettore</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Codice</translation>
+    </message>
+    <message>
+        <source>Shows the castle file and the generated files</source>
+        <translation>Mostra il file del castello e i file generati</translation>
+    </message>
+    <message>
+        <source>Operate</source>
+        <translation>Gestione</translation>
+    </message>
+    <message>
+        <source>Shows health, logs, usage and backups of the running cluster</source>
+        <translation>Mostra stato, log, utilizzo e backup del cluster in esecuzione</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Attività</translation>
+    </message>
+    <message>
+        <source>Opens or closes Problems, Plan, Run and History</source>
+        <translation>Apre o chiude Problemi, Piano, Esecuzione e Cronologia</translation>
+    </message>
+    <message>
+        <source>Shows or hides the panel %1</source>
+        <translation>Mostra o nasconde il pannello %1</translation>
     </message>
 </context>
 <context>
@@ -4098,10 +4402,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>no passphrase was given</source>
         <translation>non è stata inserita alcuna passphrase</translation>
-    </message>
-    <message>
-        <source>the key file does not exist; choose another key store in the settings, or make the file with “castello secret set NAME --keys file:PATH”</source>
-        <translation>il file delle chiavi non esiste; scegli un altro archivio delle chiavi nelle impostazioni, o crea il file con “castello secret set NAME --keys file:PATH”</translation>
     </message>
 </context>
 <context>
@@ -4634,6 +4934,188 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>&amp;Later</source>
         <translation>&amp;Più tardi</translation>
+    </message>
+</context>
+<context>
+    <name>castello::ReviewSheet</name>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minuto</numerusform>
+            <numerusform>%n minuti</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate).</source>
+        <translation>Circa %1 nel laboratorio, dove macchine e Git sono simulati. Circa %2 su hardware reale (stima).</translation>
+    </message>
+    <message>
+        <source>On %1. Roughly %2 (estimate).</source>
+        <translation>Su %1. Circa %2 (stima).</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy</source>
+        <translation>&amp;Deploy</translation>
+    </message>
+    <message>
+        <source>Destroy %1?</source>
+        <translation>Distruggere %1?</translation>
+    </message>
+    <message>
+        <source>Deploy %1?</source>
+        <translation>Eseguire il deploy di %1?</translation>
+    </message>
+    <message>
+        <source>&amp;Destroy</source>
+        <translation>&amp;Distruggi</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Deploy and reboot %n node(s)</source>
+        <translation>
+            <numerusform>Esegui il &amp;deploy e riavvia %n nodo</numerusform>
+            <numerusform>Esegui il &amp;deploy e riavvia %n nodi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Move</source>
+        <translation>&amp;Sposta</translation>
+    </message>
+    <message>
+        <source>Move %1 to %2?</source>
+        <translation>Spostare %1 su %2?</translation>
+    </message>
+    <message>
+        <source>Deployed first: %1</source>
+        <translation>Creato per primo: %1</translation>
+    </message>
+    <message>
+        <source>Destroyed afterwards: %1</source>
+        <translation>Distrutto in seguito: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Cancel</source>
+        <translation>Ann&amp;ulla</translation>
+    </message>
+    <message>
+        <source>The castle file, its secrets, Git and the backups stay.</source>
+        <translation>Il file del castello, i suoi segreti, Git e i backup restano.</translation>
+    </message>
+    <message>
+        <source>You can pause between steps, or cancel and resume later.</source>
+        <translation>Puoi sospendere tra un passo e l&apos;altro, o annullare e riprendere più tardi.</translation>
+    </message>
+    <message>
+        <source>&amp;Accept the loss of this data</source>
+        <translation>&amp;Accetto la perdita di questi dati</translation>
+    </message>
+    <message>
+        <source>Destroy &amp;without a last backup</source>
+        <translation>Distruggi sen&amp;za un ultimo backup</translation>
+    </message>
+    <message>
+        <source>Name of the castle</source>
+        <translation>Nome del castello</translation>
+    </message>
+    <message>
+        <source>Type the castle&apos;s &amp;name, %1, to confirm:</source>
+        <translation>Per confermare, digita il &amp;nome del castello, %1:</translation>
+    </message>
+    <message>
+        <source>Accept the loss of data above first</source>
+        <translation>Prima accetta la perdita dei dati qui sopra</translation>
+    </message>
+    <message>
+        <source>Type %1 above first</source>
+        <translation>Digita prima %1 qui sopra</translation>
+    </message>
+</context>
+<context>
+    <name>castello::RootCauseView</name>
+    <message numerus="yes">
+        <source>“All items” lists %n more.</source>
+        <translation>
+            <numerusform>«Tutte le voci» ne elenca %n in più.</numerusform>
+            <numerusform>«Tutte le voci» ne elenca %n in più.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>Inizio: %1</translation>
+    </message>
+    <message>
+        <source>First seen %1</source>
+        <translation>Rilevato: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>explains %n other problem(s)</source>
+        <translation>
+            <numerusform>spiega %n altro problema</numerusform>
+            <numerusform>spiega altri %n problemi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Causa</translation>
+    </message>
+    <message>
+        <source>Impact</source>
+        <translation>Impatto</translation>
+    </message>
+    <message>
+        <source>Remedy</source>
+        <translation>Rimedio</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Dettagli</translation>
+    </message>
+    <message>
+        <source>This is not possible now</source>
+        <translation>Ora non è possibile</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <translation>%1 su %2 OK</translation>
+    </message>
+    <message>
+        <source>Reschedule the pods of %1…</source>
+        <translation>Ripianifica i pod di %1…</translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <translation>Provider</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Macchine</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>Dischi</translation>
+    </message>
+    <message>
+        <source>Kubernetes API</source>
+        <translation>API di Kubernetes</translation>
+    </message>
+    <message>
+        <source>Talos services</source>
+        <translation>Servizi Talos</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Archiviazione</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Workload</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Certificati</translation>
     </message>
 </context>
 <context>
@@ -5281,20 +5763,52 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Il castello non ha un cloud: aggiungine uno dalla tavolozza</translation>
     </message>
     <message>
-        <source>&amp;Deploy</source>
-        <translation>&amp;Deploy</translation>
+        <source>&amp;Deploy…</source>
+        <translation>&amp;Deploy…</translation>
     </message>
     <message>
-        <source>Key file</source>
-        <translation>File delle chiavi</translation>
+        <source>Choose the lab as the target first</source>
+        <translation>Scegli prima il laboratorio come destinazione</translation>
     </message>
     <message>
-        <source>The credentials are in an encrypted file. Its passphrase:</source>
-        <translation>Le credenziali sono in un file cifrato. La sua passphrase:</translation>
+        <source>Create the passphrase file</source>
+        <translation>Crea il file protetto da passphrase</translation>
     </message>
     <message>
-        <source>Choose the lab as provider first</source>
-        <translation>Prima scegli il lab come provider</translation>
+        <source>Unlock the passphrase file</source>
+        <translation>Sblocca il file protetto da passphrase</translation>
+    </message>
+    <message>
+        <source>Your secrets are stored in one encrypted file. Nobody can recover them without this passphrase.</source>
+        <translation>I tuoi segreti sono salvati in un unico file cifrato. Senza questa passphrase nessuno può recuperarli.</translation>
+    </message>
+    <message>
+        <source>Your secrets are stored in an encrypted file.</source>
+        <translation>I tuoi segreti sono salvati in un file cifrato.</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Crea</translation>
+    </message>
+    <message>
+        <source>Unlock</source>
+        <translation>Sblocca</translation>
+    </message>
+    <message>
+        <source>Passphrase</source>
+        <translation>Passphrase</translation>
+    </message>
+    <message>
+        <source>Repeat the passphrase</source>
+        <translation>Ripeti la passphrase</translation>
+    </message>
+    <message>
+        <source>Enter a passphrase.</source>
+        <translation>Inserisci una passphrase.</translation>
+    </message>
+    <message>
+        <source>The two passphrases differ.</source>
+        <translation>Le due passphrase sono diverse.</translation>
     </message>
 </context>
 <context>
@@ -5426,6 +5940,10 @@ Dopo: %2</translation>
         <source>Cop&amp;y the command</source>
         <translation>Cop&amp;ia il comando</translation>
     </message>
+    <message>
+        <source>Open the checklist</source>
+        <translation>Apri la lista</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunPanel</name>
@@ -5553,6 +6071,133 @@ Dopo: %2</translation>
     <message>
         <source>Select a machine or a step to see its messages</source>
         <translation>Seleziona una macchina o un passo per vederne i messaggi</translation>
+    </message>
+</context>
+<context>
+    <name>castello::SecretCommands</name>
+    <message>
+        <source>Enter a secret…</source>
+        <translation>Inserisci un segreto…</translation>
+    </message>
+    <message>
+        <source>Saves a token, a password or keys in the key store</source>
+        <translation>Salva un token, una password o delle chiavi nell&apos;archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>Allow a secret for another server…</source>
+        <translation>Autorizza un segreto per un altro server…</translation>
+    </message>
+    <message>
+        <source>A secret is sent only to the servers that it is allowed for</source>
+        <translation>Un segreto viene inviato solo ai server per cui è autorizzato</translation>
+    </message>
+    <message>
+        <source>Remove a secret…</source>
+        <translation>Rimuovi un segreto…</translation>
+    </message>
+    <message>
+        <source>Deletes an entry of the key store</source>
+        <translation>Elimina una voce dell&apos;archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>Import Talos secrets…</source>
+        <translation>Importa i segreti Talos…</translation>
+    </message>
+    <message>
+        <source>Takes over an existing cluster&apos;s secrets.yaml or control plane config</source>
+        <translation>Riprende il secrets.yaml o la configurazione di un control plane di un cluster esistente</translation>
+    </message>
+    <message>
+        <source>Choose secrets.yaml or a control plane config</source>
+        <translation>Scegli secrets.yaml o la configurazione di un control plane</translation>
+    </message>
+    <message>
+        <source>Importing the secrets…</source>
+        <translation>Importazione dei segreti…</translation>
+    </message>
+    <message>
+        <source>Enter a secret</source>
+        <translation>Inserisci un segreto</translation>
+    </message>
+    <message>
+        <source>It is saved in the key store, never in the castle file, and replaces an earlier value.</source>
+        <translation>Viene salvato nell&apos;archivio delle chiavi, mai nel file del castello, e sostituisce il valore precedente.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Salva</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation>Nome utente</translation>
+    </message>
+    <message>
+        <source>Access key ID</source>
+        <translation>ID della chiave di accesso</translation>
+    </message>
+    <message>
+        <source>Secret access key</source>
+        <translation>Chiave di accesso segreta</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Password</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valore</translation>
+    </message>
+    <message>
+        <source>Enter a URL that begins with https://.</source>
+        <translation>Inserisci un URL che inizia con https://.</translation>
+    </message>
+    <message>
+        <source>Fill in every field.</source>
+        <translation>Compila tutti i campi.</translation>
+    </message>
+    <message>
+        <source>Enter both parts, separated by a colon: ID:SECRET.</source>
+        <translation>Inserisci entrambe le parti, separate da due punti: ID:SEGRETO.</translation>
+    </message>
+    <message>
+        <source>“%1” is saved in the key store.</source>
+        <translation>«%1» è stato salvato nell&apos;archivio delle chiavi.</translation>
+    </message>
+    <message>
+        <source>Allow a secret for another server</source>
+        <translation>Autorizza un segreto per un altro server</translation>
+    </message>
+    <message>
+        <source>Any castle file can then send this secret to that server. Allow only your own servers.</source>
+        <translation>Qualsiasi file di castello potrà inviare questo segreto a quel server. Autorizza solo i tuoi server.</translation>
+    </message>
+    <message>
+        <source>Allow</source>
+        <translation>Autorizza</translation>
+    </message>
+    <message>
+        <source>Server, as https://HOST:PORT</source>
+        <translation>Server, nella forma https://HOST:PORTA</translation>
+    </message>
+    <message>
+        <source>Remove a secret</source>
+        <translation>Rimuovi un segreto</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Other castles may use the same entry.</source>
+        <translation>L&apos;operazione non si può annullare. Altri castelli potrebbero usare la stessa voce.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Rimuovi</translation>
+    </message>
+    <message>
+        <source>“%1” is no longer in the key store.</source>
+        <translation>«%1» non è più nell&apos;archivio delle chiavi.</translation>
+    </message>
+    <message>
+        <source>Updating the key store…</source>
+        <translation>Aggiornamento dell&apos;archivio delle chiavi…</translation>
     </message>
 </context>
 <context>
@@ -5752,6 +6397,286 @@ Dopo: %2</translation>
     </message>
 </context>
 <context>
+    <name>castello::SetupFixes</name>
+    <message>
+        <source>The public key is on the clipboard.</source>
+        <translation>La chiave pubblica è negli appunti.</translation>
+    </message>
+    <message>
+        <source>Choose your age key file</source>
+        <translation>Scegli il file della tua chiave age</translation>
+    </message>
+    <message>
+        <source>Back up the age key</source>
+        <translation>Salva una copia della chiave age</translation>
+    </message>
+    <message>
+        <source>Saving the key…</source>
+        <translation>Salvataggio della chiave…</translation>
+    </message>
+    <message>
+        <source>Set the cluster&apos;s age key</source>
+        <translation>Imposta la chiave age del cluster</translation>
+    </message>
+    <message>
+        <source>Use a passphrase file</source>
+        <translation>Usa un file con passphrase</translation>
+    </message>
+    <message>
+        <source>Castello then stores your secrets in one encrypted file instead of the system keychain. You choose its passphrase when the first secret is saved.</source>
+        <translation>Castello salverà i tuoi segreti in un unico file cifrato anziché nel portachiavi di sistema. Sceglierai la passphrase quando viene salvato il primo segreto.</translation>
+    </message>
+    <message>
+        <source>Use this file</source>
+        <translation>Usa questo file</translation>
+    </message>
+    <message>
+        <source>New or existing file</source>
+        <translation>File nuovo o esistente</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a file.</source>
+        <translation>Inserisci il percorso completo di un file.</translation>
+    </message>
+    <message>
+        <source>Workloads repository</source>
+        <translation>Repository dei workload</translation>
+    </message>
+    <message>
+        <source>Infrastructure repository</source>
+        <translation>Repository dell&apos;infrastruttura</translation>
+    </message>
+    <message>
+        <source>Create the repository at your Git host first; it can be empty. An SSH URL uses your ssh-agent or the keys in ~/.ssh. For an HTTPS URL, the checklist asks for a token.</source>
+        <translation>Crea prima il repository sul tuo servizio Git; può essere vuoto. Un URL SSH usa il tuo ssh-agent o le chiavi in ~/.ssh. Per un URL HTTPS la lista chiede un token.</translation>
+    </message>
+    <message>
+        <source>Test connection</source>
+        <translation>Prova la connessione</translation>
+    </message>
+    <message>
+        <source>Change the repository</source>
+        <translation>Cambia il repository</translation>
+    </message>
+    <message>
+        <source>Reading the server&apos;s SSH key…</source>
+        <translation>Lettura della chiave SSH del server…</translation>
+    </message>
+    <message>
+        <source>Trust the SSH key of %1?</source>
+        <translation>Considerare attendibile la chiave SSH di %1?</translation>
+    </message>
+    <message>
+        <source>Compare this fingerprint with those that your Git host publishes:
+
+%1
+
+The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
+        <translation>Confronta questa impronta con quelle pubblicate dal tuo servizio Git:
+
+%1
+
+La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux.</translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation>&amp;Considera attendibile</translation>
+    </message>
+</context>
+<context>
+    <name>castello::SetupPage</name>
+    <message>
+        <source>Castle file</source>
+        <translation>File del castello</translation>
+    </message>
+    <message>
+        <source>It describes the cluster, and holds no secrets.</source>
+        <translation>Descrive il cluster e non contiene segreti.</translation>
+    </message>
+    <message>
+        <source>Key store</source>
+        <translation>Archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>Server and credentials</source>
+        <translation>Server e credenziali</translation>
+    </message>
+    <message>
+        <source>Castello creates the machines through the provider&apos;s API.</source>
+        <translation>Castello crea le macchine tramite l&apos;API del provider.</translation>
+    </message>
+    <message>
+        <source>Free IP addresses</source>
+        <translation>Indirizzi IP liberi</translation>
+    </message>
+    <message>
+        <source>No other device may use the cluster&apos;s static addresses.</source>
+        <translation>Nessun altro dispositivo deve usare gli indirizzi statici del cluster.</translation>
+    </message>
+    <message>
+        <source>age key and its backup</source>
+        <translation>Chiave age e sua copia</translation>
+    </message>
+    <message>
+        <source>It decrypts every secret of the cluster.</source>
+        <translation>Decifra tutti i segreti del cluster.</translation>
+    </message>
+    <message>
+        <source>Git repositories</source>
+        <translation>Repository Git</translation>
+    </message>
+    <message>
+        <source>Castello pushes to them. Flux pulls the workloads.</source>
+        <translation>Castello vi esegue il push. Flux scarica i workload.</translation>
+    </message>
+    <message>
+        <source>Deploy key</source>
+        <translation>Chiave di deploy</translation>
+    </message>
+    <message>
+        <source>Flux needs it to read the workloads repository.</source>
+        <translation>Serve a Flux per leggere il repository dei workload.</translation>
+    </message>
+    <message>
+        <source>Other secrets</source>
+        <translation>Altri segreti</translation>
+    </message>
+    <message>
+        <source>They are saved in the key store, never in the castle file.</source>
+        <translation>Sono salvati nell&apos;archivio delle chiavi, mai nel file del castello.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Salva</translation>
+    </message>
+    <message>
+        <source>Show problems</source>
+        <translation>Mostra i problemi</translation>
+    </message>
+    <message>
+        <source>Use a passphrase file…</source>
+        <translation>Usa un file con passphrase…</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Cambia…</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Connetti…</translation>
+    </message>
+    <message>
+        <source>Edit the addresses</source>
+        <translation>Modifica gli indirizzi</translation>
+    </message>
+    <message>
+        <source>Create the key</source>
+        <translation>Crea la chiave</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importa…</translation>
+    </message>
+    <message>
+        <source>Add my key</source>
+        <translation>Aggiungi la mia chiave</translation>
+    </message>
+    <message>
+        <source>Back up…</source>
+        <translation>Salva una copia…</translation>
+    </message>
+    <message>
+        <source>Change the URL…</source>
+        <translation>Cambia l&apos;URL…</translation>
+    </message>
+    <message>
+        <source>Verify the server…</source>
+        <translation>Verifica il server…</translation>
+    </message>
+    <message>
+        <source>Copy public key</source>
+        <translation>Copia la chiave pubblica</translation>
+    </message>
+    <message>
+        <source>Enter secret…</source>
+        <translation>Inserisci il segreto…</translation>
+    </message>
+    <message>
+        <source>Test again</source>
+        <translation>Riprova</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Ready</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Avviso</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Non controllato</translation>
+    </message>
+    <message>
+        <source>To do</source>
+        <translation>Da fare</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Non riuscito</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation>pronti: %1 su %2</translation>
+    </message>
+    <message>
+        <source>Check all again</source>
+        <translation>Ricontrolla tutto</translation>
+    </message>
+    <message>
+        <source>Progress of the set-up</source>
+        <translation>Avanzamento della configurazione</translation>
+    </message>
+    <message>
+        <source>‹ Back to the canvas</source>
+        <translation>‹ Torna al canvas</translation>
+    </message>
+    <message>
+        <source>Finish these steps, then press Deploy. Nothing here creates a VM, and the simulated lab needs none of it.</source>
+        <translation>Completa questi passi, poi esegui il deploy. Qui non viene creata nessuna VM, e al laboratorio simulato non serve nulla di questo.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Controllo…</translation>
+    </message>
+    <message>
+        <source>Open the checklist</source>
+        <translation>Apri la lista</translation>
+    </message>
+</context>
+<context>
+    <name>castello::SetupStatus</name>
+    <message>
+        <source>Set up for %1</source>
+        <translation>Configurazione per %1</translation>
+    </message>
+    <message>
+        <source>There are unsaved changes.</source>
+        <translation>Ci sono modifiche non salvate.</translation>
+    </message>
+    <message>
+        <source>Save the castle in a folder of its own. Its encrypted secrets are stored beside it.</source>
+        <translation>Salva il castello in una cartella dedicata. I suoi segreti cifrati vengono salvati accanto.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle has %n error(s).</source>
+        <translation>
+            <numerusform>Il castello ha %n errore.</numerusform>
+            <numerusform>Il castello ha %n errori.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>castello::Sharing</name>
     <message>
         <source>secrets.operators of the castle has none of your age recipients, so that you could not read its secrets any more; add yours, or let an operator who stays do this</source>
@@ -5798,6 +6723,14 @@ Dopo: %2</translation>
     <message>
         <source>The castle cannot be deployed at %1; Castle ▸ Portability report says why.</source>
         <translation>Il deploy del castello su %1 non è possibile; Castello ▸ Rapporto di portabilità dice perché.</translation>
+    </message>
+    <message>
+        <source>%1 (simulated)</source>
+        <translation>%1 (simulato)</translation>
+    </message>
+    <message>
+        <source>Lab (simulated)</source>
+        <translation>Lab (simulato)</translation>
     </message>
 </context>
 <context>
@@ -5932,11 +6865,6 @@ Dopo: %2</translation>
     <message>
         <source>refreshing…</source>
         <translation>aggiornamento…</translation>
-    </message>
-    <message>
-        <source>Providers</source>
-        <comment>status bar</comment>
-        <translation>Provider</translation>
     </message>
 </context>
 <context>
@@ -6182,6 +7110,21 @@ Dopo: %2</translation>
     <message>
         <source>The machine sent an archive that cannot be read; try again.</source>
         <translation>La macchina ha inviato un archivio che non si può leggere; riprova.</translation>
+    </message>
+</context>
+<context>
+    <name>castello::TargetSwitch</name>
+    <message>
+        <source>Target</source>
+        <translation>Destinazione</translation>
+    </message>
+    <message>
+        <source>Deploy to a simulation on this computer</source>
+        <translation>Esegui il deploy in una simulazione su questo computer</translation>
+    </message>
+    <message>
+        <source>Deploy to real machines</source>
+        <translation>Esegui il deploy su macchine reali</translation>
     </message>
 </context>
 <context>
@@ -11946,7 +12889,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Healthy</source>
         <comment>health</comment>
-        <translation>Sano</translation>
+        <translation>Tutto OK</translation>
     </message>
     <message>
         <source>Progressing</source>
@@ -12842,11 +13785,11 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Health: reported the failure after %1.</source>
-        <translation>Salute: guasto segnalato dopo %1.</translation>
+        <translation>Stato: guasto segnalato dopo %1.</translation>
     </message>
     <message>
         <source>Health: reported nothing new.</source>
-        <translation>Salute: non ha segnalato nulla di nuovo.</translation>
+        <translation>Stato: non ha segnalato nulla di nuovo.</translation>
     </message>
     <message>
         <source>End: everything was up %1 after the start, by the lab&apos;s clock.</source>
@@ -12854,7 +13797,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>End: not everything was up %1 after the start; see Health.</source>
-        <translation>Fine: non tutto era attivo %1 dopo l&apos;inizio; vedi Salute.</translation>
+        <translation>Fine: non tutto era attivo %1 dopo l&apos;inizio; vedi Stato.</translation>
     </message>
     <message numerus="yes">
         <source>No machine is created, changed or destroyed; %n other step(s)</source>
@@ -12994,7 +13937,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>A drill begins with everything up; see Health for what is not.</source>
-        <translation>Un&apos;esercitazione comincia con tutto attivo; vedi in Salute che cosa non lo è.</translation>
+        <translation>Un&apos;esercitazione comincia con tutto attivo; vedi in Stato che cosa non lo è.</translation>
     </message>
     <message>
         <source>Language</source>
@@ -15750,6 +16693,18 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Modifica %1</translation>
     </message>
     <message>
+        <source>Discard the new %1</source>
+        <translation>Scarta l&apos;aggiunta di %1</translation>
+    </message>
+    <message>
+        <source>Restore the removed %1</source>
+        <translation>Annulla la rimozione di %1</translation>
+    </message>
+    <message>
+        <source>Discard the edits of %1</source>
+        <translation>Scarta le modifiche di %1</translation>
+    </message>
+    <message>
         <source>%1 ago</source>
         <translation>%1 fa</translation>
     </message>
@@ -16121,24 +17076,323 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Connettiti prima al server, così la scansione può escludere le macchine del cluster.</translation>
     </message>
     <message>
-        <source>The next deploy brings this line</source>
-        <translation>Questa riga arriva con il prossimo deploy</translation>
+        <source>Other Helm chart</source>
+        <translation>Altro chart Helm</translation>
     </message>
     <message>
-        <source>No difference: this is what was deployed last.</source>
-        <translation>Nessuna differenza: corrisponde all&apos;ultimo deploy.</translation>
+        <source>A static site. Flux runs the newest image that its repository builds.</source>
+        <translation>Un sito statico. Flux esegue l&apos;immagine più recente prodotta dal suo repository.</translation>
     </message>
     <message>
-        <source>There is no deploy from this computer to compare with. After a deploy, this shows what has changed since.</source>
-        <translation>Non c&apos;è un deploy fatto da questo computer con cui confrontare. Dopo un deploy, qui compare ciò che è cambiato da allora.</translation>
+        <source>An operator for PostgreSQL databases.</source>
+        <translation>Un operatore per database PostgreSQL.</translation>
     </message>
     <message>
-        <source>Not on disk yet. “%1” writes it, encrypted, to %2.</source>
-        <translation>Non è ancora su disco. “%1” lo scrive, cifrato, in %2.</translation>
+        <source>A web dashboard for Kubernetes.</source>
+        <translation>Una dashboard web per Kubernetes.</translation>
     </message>
     <message>
-        <source>Not on disk yet. “%1” writes it to %2.</source>
-        <translation>Non è ancora su disco. “%1” lo scrive in %2.</translation>
+        <source>Restarts annotated workloads when their ConfigMaps or Secrets change.</source>
+        <translation>Riavvia i workload annotati quando cambiano i loro ConfigMap o Secret.</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Archiviazione</translation>
+    </message>
+    <message>
+        <source>GitOps and apps</source>
+        <translation>GitOps e app</translation>
+    </message>
+    <message>
+        <source>Helm charts</source>
+        <translation>Chart Helm</translation>
+    </message>
+    <message>
+        <source>Drawing</source>
+        <translation>Disegno</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Riga %1: %2</translation>
+    </message>
+    <message>
+        <source>Edit Helm values…</source>
+        <translation>Modifica i valori Helm…</translation>
+    </message>
+    <message>
+        <source>Edit Talos patches…</source>
+        <translation>Modifica le patch Talos…</translation>
+    </message>
+    <message>
+        <source>Helm values of %1</source>
+        <translation>Valori Helm di %1</translation>
+    </message>
+    <message>
+        <source>Talos patches of %1</source>
+        <translation>Patch Talos di %1</translation>
+    </message>
+    <message>
+        <source>This YAML is stored in the castle file as %1, so it must not contain secrets. Changed parts are stored without comments; to keep comments, edit the castle file in Code.</source>
+        <translation>Questo YAML viene salvato nel file del castello come %1, quindi non deve contenere segreti. Le parti modificate sono salvate senza commenti; per conservarli, modifica il file del castello in Codice.</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Applica</translation>
+    </message>
+    <message>
+        <source>Tab indents. Escape, then Tab leaves the text.</source>
+        <translation>Tab rientra il testo. Esc, poi Tab per uscire dal testo.</translation>
+    </message>
+    <message>
+        <source>No Longhorn volumes were found.</source>
+        <translation>Non è stato trovato nessun volume Longhorn.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Last backup %1, for %2 of %n volume(s)</source>
+        <translation>
+            <numerusform>Ultimo backup: %1, per %2 su %n volume</numerusform>
+            <numerusform>Ultimo backup: %1, per %2 su %n volumi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not on disk yet: %1</source>
+        <translation>Non ancora su disco: %1</translation>
+    </message>
+    <message>
+        <source>There is no deploy from this computer to compare with.</source>
+        <translation>Non c&apos;è un deploy di questo computer con cui confrontare.</translation>
+    </message>
+    <message>
+        <source>Changed by the last edit</source>
+        <translation>Cambiato dall&apos;ultima modifica</translation>
+    </message>
+    <message>
+        <source>Create with %1 vCPU and %2 of memory</source>
+        <translation>Crea con %1 vCPU e %2 di memoria</translation>
+    </message>
+    <message>
+        <source>Deleted: %1</source>
+        <translation>Elimina: %1</translation>
+    </message>
+    <message>
+        <source>VM and disks</source>
+        <translation>VM e dischi</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reboot(s)</source>
+        <translation>
+            <numerusform>%n riavvio</numerusform>
+            <numerusform>%n riavvii</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Diff</source>
+        <translation>Diff</translation>
+    </message>
+    <message>
+        <source>Closes the review, and shows the changes of %1 in Code</source>
+        <translation>Chiude la revisione e mostra le modifiche di %1 in Codice</translation>
+    </message>
+    <message>
+        <source>AWS credentials for %1</source>
+        <translation>Credenziali AWS per %1</translation>
+    </message>
+    <message>
+        <source>Enter the keys of an IAM user that has Castello&apos;s policy; they are saved in the key store. Or name a profile of the AWS CLI.</source>
+        <translation>Inserisci le chiavi di un utente IAM che ha la policy di Castello; vengono salvate nell&apos;archivio delle chiavi. Oppure indica un profilo della CLI di AWS.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Salva</translation>
+    </message>
+    <message>
+        <source>Access key ID</source>
+        <translation>ID della chiave di accesso</translation>
+    </message>
+    <message>
+        <source>Secret access key</source>
+        <translation>Chiave di accesso segreta</translation>
+    </message>
+    <message>
+        <source>Profile, instead of keys</source>
+        <translation>Profilo, al posto delle chiavi</translation>
+    </message>
+    <message>
+        <source>Copy the IAM policy</source>
+        <translation>Copia la policy IAM</translation>
+    </message>
+    <message>
+        <source>Enter either the two keys or a profile.</source>
+        <translation>Inserisci le due chiavi oppure un profilo.</translation>
+    </message>
+    <message>
+        <source>Connect to AWS…</source>
+        <translation>Connetti ad AWS…</translation>
+    </message>
+    <message>
+        <source>Sets the AWS access keys or profile, and offers the IAM policy</source>
+        <translation>Imposta le chiavi di accesso o il profilo AWS e fornisce la policy IAM</translation>
+    </message>
+    <message>
+        <source>Talos images on the hosts</source>
+        <translation>Immagini Talos sugli host</translation>
+    </message>
+    <message>
+        <source>A deploy downloads missing images. For hosts without internet access, download the image from its URL and upload it here.</source>
+        <translation>Il deploy scarica le immagini mancanti. Per gli host senza accesso a Internet, scarica l&apos;immagine dal suo URL e caricala qui.</translation>
+    </message>
+    <message>
+        <source>Delete unused images…</source>
+        <translation>Elimina le immagini inutilizzate…</translation>
+    </message>
+    <message>
+        <source>Upload the missing image…</source>
+        <translation>Carica l&apos;immagine mancante…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %n unused image(s)?</source>
+        <translation>
+            <numerusform>Eliminare %n immagine inutilizzata?</numerusform>
+            <numerusform>Eliminare %n immagini inutilizzate?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Elimina</translation>
+    </message>
+    <message>
+        <source>Waiting for the hosts…</source>
+        <translation>In attesa degli host…</translation>
+    </message>
+    <message>
+        <source>unused</source>
+        <translation>inutilizzata</translation>
+    </message>
+    <message>
+        <source>Talos images…</source>
+        <translation>Immagini Talos…</translation>
+    </message>
+    <message>
+        <source>Lists, deletes and uploads the Talos images on the Proxmox VE hosts</source>
+        <translation>Elenca, elimina e carica le immagini Talos sugli host Proxmox VE</translation>
+    </message>
+    <message>
+        <source>setup,token,secret,credentials,age key,deploy key,git,ssh</source>
+        <comment>search words</comment>
+        <translation>setup,configurazione,token,segreto,credenziali,chiave age,chiave di deploy,git,ssh</translation>
+    </message>
+    <message>
+        <source>token,password,credentials,keys</source>
+        <comment>search words</comment>
+        <translation>token,password,credenziali,chiavi</translation>
+    </message>
+    <message>
+        <source>upgrade,update</source>
+        <comment>search words</comment>
+        <translation>upgrade,aggiorna,aggiornamento</translation>
+    </message>
+    <message>
+        <source>The castle was not edited since the last deploy.</source>
+        <translation>Il castello non è stato modificato dall&apos;ultimo deploy.</translation>
+    </message>
+    <message>
+        <source>Discard a pending edit…</source>
+        <translation>Scarta una modifica in sospeso…</translation>
+    </message>
+    <message>
+        <source>Gives one item the settings of the last deploy again</source>
+        <translation>Riporta un elemento alle impostazioni dell&apos;ultimo deploy</translation>
+    </message>
+    <message>
+        <source>The files are in %1. Their secrets are those of the simulated lab.</source>
+        <translation>I file sono in %1. I loro segreti sono quelli del laboratorio simulato.</translation>
+    </message>
+    <message>
+        <source>The files are in %1. Those with secrets are encrypted with SOPS.</source>
+        <translation>I file sono in %1. Quelli con segreti sono cifrati con SOPS.</translation>
+    </message>
+    <message>
+        <source>These files were changed by hand and were not replaced: %1.</source>
+        <translation>Questi file sono stati modificati a mano e non sono stati sostituiti: %1.</translation>
+    </message>
+    <message>
+        <source>These files are no longer part of the castle: %1.</source>
+        <translation>Questi file non fanno più parte del castello: %1.</translation>
+    </message>
+    <message>
+        <source>The talosconfig is in %1. Only you can read it, and it is valid for a year.</source>
+        <translation>Il talosconfig è in %1. Solo tu puoi leggerlo, ed è valido per un anno.</translation>
+    </message>
+    <message>
+        <source>The castle has no workloads repository. Add Flux from the palette.</source>
+        <translation>Il castello non ha un repository dei workload. Aggiungi Flux dalla tavolozza.</translation>
+    </message>
+    <message>
+        <source>The workloads repository is empty. Deploy first.</source>
+        <translation>Il repository dei workload è vuoto. Esegui prima il deploy.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Backed up %1 of %n volume(s).</source>
+        <translation>
+            <numerusform>Backup eseguito per %1 su %n volume.</numerusform>
+            <numerusform>Backup eseguito per %1 su %n volumi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recovering etcd: %1</source>
+        <translation>Ripristino di etcd: %1</translation>
+    </message>
+    <message>
+        <source>etcd is recovered. Deploy now to create any missing control planes.</source>
+        <translation>etcd è stato ripristinato. Esegui ora il deploy per creare i control plane mancanti.</translation>
+    </message>
+    <message>
+        <source>Then restart these workers one at a time: %1.</source>
+        <translation>Poi riavvia questi worker uno alla volta: %1.</translation>
+    </message>
+    <message>
+        <source>Moving %1, stage %2 of 3: %3</source>
+        <translation>Spostamento di %1, fase %2 di 3: %3</translation>
+    </message>
+    <message>
+        <source>The move did not finish. Start it again to continue.</source>
+        <translation>Lo spostamento non è terminato. Avvialo di nuovo per continuare.</translation>
+    </message>
+    <message>
+        <source>The cluster now runs as %1. Choose its target in the top bar to see it.</source>
+        <translation>Il cluster ora è in esecuzione come %1. Per vederlo, scegli la sua destinazione nella barra superiore.</translation>
+    </message>
+    <message>
+        <source>Name of the key store entry</source>
+        <translation>Nome della voce nell&apos;archivio delle chiavi</translation>
+    </message>
+    <message>
+        <source>Enter the name of the entry.</source>
+        <translation>Inserisci il nome della voce.</translation>
+    </message>
+    <message>
+        <source>This entry holds your age key. Manage it in the set-up checklist.</source>
+        <translation>Questa voce contiene la tua chiave age. Gestiscila nella lista di configurazione.</translation>
+    </message>
+    <message>
+        <source>Your age key is in %1, not encrypted. Keep that file safe, and on another device.</source>
+        <translation>La tua chiave age è in %1, non cifrata. Conserva il file al sicuro, su un altro dispositivo.</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>Pannelli</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Segreti</translation>
+    </message>
+    <message>
+        <source>Maintenance</source>
+        <translation>Manutenzione</translation>
+    </message>
+    <message>
+        <source>Failure drills</source>
+        <translation>Esercitazioni</translation>
     </message>
 </context>
 <context>
@@ -16231,6 +17485,48 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>E&amp;xport as OpenTofu project…</source>
         <translation>Esporta come progetto OpenTo&amp;fu…</translation>
+    </message>
+</context>
+<context>
+    <name>castello::TopBar</name>
+    <message>
+        <source>Mode</source>
+        <translation>Modalità</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Esporta</translation>
+    </message>
+    <message>
+        <source>Top bar</source>
+        <translation>Barra superiore</translation>
+    </message>
+    <message>
+        <source>Search…</source>
+        <translation>Cerca…</translation>
+    </message>
+    <message>
+        <source>Main menu</source>
+        <translation>Menu principale</translation>
+    </message>
+    <message>
+        <source>Main menu (F10)</source>
+        <translation>Menu principale (F10)</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Pianificazione in corso…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pending change(s)</source>
+        <translation>
+            <numerusform>%n modifica in sospeso</numerusform>
+            <numerusform>%n modifiche in sospeso</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Castle: %1</source>
+        <translation>Castello: %1</translation>
     </message>
 </context>
 <context>
@@ -16393,6 +17689,10 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>Asking the Image Factory…</source>
         <translation>Richiesta all’Image Factory…</translation>
     </message>
+    <message>
+        <source>Edit the versions</source>
+        <translation>Modifica le versioni</translation>
+    </message>
 </context>
 <context>
     <name>castello::VmSteps</name>
@@ -16508,7 +17808,7 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     </message>
     <message>
         <source>Health</source>
-        <translation>Salute</translation>
+        <translation>Stato</translation>
     </message>
     <message>
         <source>Events</source>
@@ -16527,29 +17827,44 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Esercitazioni</translation>
     </message>
     <message>
-        <source>Preview</source>
-        <translation>Anteprima</translation>
+        <source>Sidebar</source>
+        <translation>Barra laterale</translation>
     </message>
     <message>
-        <source>Text</source>
-        <comment>panel</comment>
-        <translation>Testo</translation>
+        <source>Monitoring</source>
+        <translation>Monitoraggio</translation>
     </message>
     <message>
-        <source>Problems (%1)</source>
-        <translation>Problemi (%1)</translation>
+        <source>Activity</source>
+        <translation>Attività</translation>
     </message>
     <message>
-        <source>Shows or hides the panel %1</source>
-        <translation>Mostra o nasconde il pannello %1</translation>
+        <source>Maximise</source>
+        <translation>Ingrandisci</translation>
     </message>
     <message>
-        <source>Open or fold the &amp;bottom panels</source>
-        <translation>Espandi o comprimi i pannelli in &amp;basso</translation>
+        <source>Close the activity panel</source>
+        <translation>Chiudi il pannello delle attività</translation>
     </message>
     <message>
-        <source>Folds the panels below the canvas to their tabs, or opens them again</source>
-        <translation>Riduce alle sole schede i pannelli sotto il canvas, o li riapre</translation>
+        <source>Canvas</source>
+        <translation>Canvas</translation>
+    </message>
+    <message>
+        <source>Castle file</source>
+        <translation>File del castello</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Aggiungi</translation>
+    </message>
+    <message>
+        <source>Generated files</source>
+        <translation>File generati</translation>
+    </message>
+    <message>
+        <source>Set-up checklist</source>
+        <translation>Lista di configurazione</translation>
     </message>
 </context>
 <context>
@@ -16561,6 +17876,17 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>The tag “%1” is not known here; remove it</source>
         <translation>Il tag “%1” qui non è noto; eliminalo</translation>
+    </message>
+</context>
+<context>
+    <name>castello::YamlTab</name>
+    <message>
+        <source>Text of the file</source>
+        <translation>Testo del file</translation>
+    </message>
+    <message>
+        <source>Open in Code</source>
+        <translation>Apri in Codice</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/providers/providerui.h"
 
+#include "app/providers/aws/window/credentialsdialog.h"
+#include "app/providers/proxmox/window/imagesdialog.h"
 #include "app/providers/proxmox/window/proxmoxui.h"
 #include "model/providers/providerkind.h"
 
@@ -17,6 +19,11 @@ QList<ProviderUi> providerUis()
 QString ProviderUi::connectCommand() const
 {
     return kind == &usualKind() ? u"castle.connect"_s : u"castle.connect.%1"_s.arg(kind->type);
+}
+
+QList<ProviderTool> providerTools()
+{
+    return {awsCredentialsTool(), imageCacheTool()};
 }
 
 } // namespace castello

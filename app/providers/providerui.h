@@ -35,4 +35,16 @@ struct ProviderUi
 /// Of the kinds that have one; the usual kind's comes first.
 [[nodiscard]] QList<ProviderUi> providerUis();
 
+/// A further command of one kind of provider, in the Castle menu. Texts are translated.
+struct ProviderTool
+{
+    const ProviderKind *kind;
+    QString id;
+    QString text;
+    QString purpose;
+    /// `parent` must end before the workspace. Precondition: the castle has such a provider.
+    void (*open)(Workspace *, QWidget *parent);
+};
+[[nodiscard]] QList<ProviderTool> providerTools();
+
 } // namespace castello

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_window PRIVATE
     codeprompt.cpp
-    consentdialog.cpp
     drilljob.cpp
     enginejobs.cpp
     enginethread.cpp
@@ -17,6 +16,7 @@ target_sources(castello_window PRIVATE
     runcontroller.cpp
     runjobs.cpp
     runreport.cpp
+    setupstatus.cpp
     sidejob.cpp
     siteaccess.cpp
 )

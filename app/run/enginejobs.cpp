@@ -9,6 +9,7 @@
 #include "backends/engine/core/site.h"
 #include "backends/engine/observation/observer.h"
 #include "backends/engine/workflow/deployworkflow.h"
+#include "backends/engine/workflow/impactbasis.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/opening/target.h"
 #include "model/base/text.h"
@@ -84,6 +85,11 @@ WorldView viewOf(const Cluster &cluster)
         site.speed};
 }
 
+PlanResult resultOf(const PlannedWorld &planned)
+{
+    return {planned.plan, viewOf(*planned.cluster), planned.findings, impactBasisOf(planned)};
+}
+
 } // namespace
 
 bool isFresh(const WorldView &view)
@@ -136,7 +142,7 @@ Async<PlanResult> planJob(SiteRequest job, Plan::Purpose purpose, std::stop_toke
 {
     CASTELLO_CO_TRY(site, openSite(job, Reach::Providers, stop));
     CASTELLO_CO_TRY(planned, planAndCheck(site, purpose, stop));
-    co_return PlanResult {planned.plan, viewOf(*planned.cluster), planned.findings};
+    co_return resultOf(planned);
 }
 
 Async<RunResult> runJob(SiteRequest job,
@@ -173,7 +179,7 @@ Async<RunResult> runJob(SiteRequest job,
     RunResult result;
     result.isLabGone = (co_await std::move(watch)).value_or(false);
     if (workflow.exceedsConfirmation()) {
-        result.now = PlanResult {workflow.planned.plan, viewOf(*workflow.planned.cluster)};
+        result.now = resultOf(workflow.planned);
         co_return result;
     }
     if (!end) {
@@ -188,7 +194,7 @@ Async<RunResult> runJob(SiteRequest job,
     result.verification = workflow.verification;
     if (end == Workflow::End::Complete && result.verification) {
         PlannedWorld &now = result.verification->now;
-        result.now = PlanResult {now.plan, viewOf(*now.cluster)};
+        result.now = resultOf(now);
         now.cluster.reset(); // its site and secrets stay in this thread
     }
     co_return result;

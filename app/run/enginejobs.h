@@ -7,6 +7,7 @@
 #include "backends/engine/workflow/engine.h"
 #include "backends/engine/workflow/verify.h"
 #include "backends/opening/opensite.h"
+#include "model/preview/impact.h"
 #include "qml/workspace/livestate.h"
 
 #include <functional>
@@ -29,6 +30,7 @@ struct PlanResult
     Plan plan;
     WorldView world;
     QList<Diagnostic> findings {}; ///< as PlannedWorld::findings
+    ImpactBasis basis {};
 };
 
 /// How a run ended.

@@ -6,16 +6,12 @@ namespace castello {
 
 Result<Secret> PassphrasePrompt::ask(PassphraseKeyStore::Purpose purpose)
 {
-    if (purpose == PassphraseKeyStore::Purpose::CreateFile) {
-        return failure(ErrorCode::NotFound,
-            tr("the key file does not exist; choose another key store in the settings, or make the "
-               "file with “castello secret set NAME --keys file:PATH”"));
-    }
+
     QMutexLocker lock(&m_mutex);
     m_answer.reset();
     m_isWaiting = !m_isClosed;
     if (m_isWaiting) {
-        Q_EMIT asked();
+        Q_EMIT asked(purpose == PassphraseKeyStore::Purpose::CreateFile);
     }
     while (m_isWaiting) {
         m_answered.wait(&m_mutex);

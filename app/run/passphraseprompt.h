@@ -18,7 +18,7 @@ class PassphrasePrompt : public QObject
 public:
     using QObject::QObject;
 
-    /// Called by the engine; waits. Errors: Cancelled; NotFound for a file that is yet to be made.
+    /// Called by the engine; waits. Errors: Cancelled.
     [[nodiscard]] Result<Secret> ask(PassphraseKeyStore::Purpose purpose);
     /// Called by the interface; nothing = the person does not want to. Without a question it does
     /// nothing.
@@ -27,7 +27,7 @@ public:
     void close();
 
 Q_SIGNALS:
-    void asked(); ///< in the interface's thread, when the prompt lives there
+    void asked(bool isNewFile = false); ///< in the interface's thread, when the prompt lives there
 
 private:
     QMutex m_mutex;

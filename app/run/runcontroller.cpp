@@ -53,6 +53,11 @@ SiteAccess &RunController::access() const
     return d->access;
 }
 
+const ImpactBasis &RunController::impactBasis() const
+{
+    return d->basis;
+}
+
 bool RunController::isLabThere() const
 {
     return QFileInfo::exists(labSocketPath(labFolder()));

@@ -6,6 +6,7 @@
 #include "app/run/siteaccess.h"
 #include "backends/engine/flux/fluxcontrol.h"
 #include "backends/engine/workflow/engine.h"
+#include "model/preview/impact.h"
 #include "qml/workspace/documentsession.h"
 #include "qml/workspace/livestate.h"
 
@@ -38,6 +39,8 @@ public:
     /// Whether a run that is on starts no more steps until it is told to go on.
     [[nodiscard]] bool isPaused() const;
     [[nodiscard]] SiteAccess &access() const;
+    /// Of the plan in the live state.
+    [[nodiscard]] const ImpactBasis &impactBasis() const;
     /// Whether there is a lab to reset.
     [[nodiscard]] bool isLabThere() const;
     /// The thread of the jobs, for what is asked of a server beside them. Its answers come back

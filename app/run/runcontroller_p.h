@@ -42,6 +42,7 @@ public:
     std::optional<SiteRequest> reported; ///< what runEnded() last told about
     std::optional<Plan::Purpose> unfinished; ///< what the run was for that did not end
     Castle plannedCastle; ///< what the plan in the live state was made for
+    ImpactBasis basis; ///< of that plan
 
     Activity activity = Activity::Idle;
     std::stop_source stop; ///< of the job that is on

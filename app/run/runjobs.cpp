@@ -126,6 +126,7 @@ void RunController::Private::planned(
 void RunController::Private::show(const PlanResult &now, const Castle &castle)
 {
     plannedCastle = castle;
+    basis = now.basis;
     Q_EMIT q->worldSeen(now.world);
     if (!live->deployed()
         || (now.plan.purpose == Plan::Purpose::Deploy && !now.plan.hasChanges())) {

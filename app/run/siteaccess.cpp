@@ -95,6 +95,7 @@ void SiteAccess::setKeyStore(const QString &name)
 {
     if (std::exchange(m_keyStoreName, name) != name) {
         m_keys.reset();
+        Q_EMIT keysChanged();
     }
 }
 
@@ -137,7 +138,18 @@ Result<SiteRequest> SiteAccess::request(Plan::Purpose purpose)
         m_keys,
         m_keyStoreName,
         m_logins,
-        m_labSpeed};
+        m_labSpeed,
+        environment};
+}
+
+QString targetName(const Castle &castle, Place place)
+{
+    const QString provider = kindsOf(castle).first()->title;
+    if (place != Place::Lab) {
+        return provider;
+    }
+    return castle.replica ? SiteAccess::tr("%1 (simulated)").arg(provider)
+                          : SiteAccess::tr("Lab (simulated)");
 }
 
 } // namespace castello

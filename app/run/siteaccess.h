@@ -59,9 +59,11 @@ public:
 
     PassphrasePrompt passphrase; ///< asks when a key file is locked
     CodePrompt codes; ///< asks when a server wants a second factor
+    SiteEnvironment environment; ///< of every request
 
 Q_SIGNALS:
     void placeChanged();
+    void keysChanged(); ///< the user chose another key store, or changed an entry
     void castleChanged(); ///< another castle is open, or it has another target
     void documentChanged(); ///< the same castle was edited
 
@@ -77,5 +79,8 @@ private:
     std::shared_ptr<KeyStore> m_keys; ///< kept, because the user may have unlocked it
     ProviderLogins m_logins {codes.asker()};
 };
+
+/// Translated: “Lab (simulated)”, “AWS”. `castle` is the castle at that target.
+[[nodiscard]] QString targetName(const Castle &castle, Place place);
 
 } // namespace castello

@@ -3,14 +3,20 @@
 target_sources(castello_window PRIVATE
     browser.cpp
     codehighlighter.cpp
+    codelayout.cpp
     confirmation.cpp
     emptypage.cpp
     focus.cpp
+    formdialog.cpp
+    lazypanel.cpp
     noticebar.cpp
     codeview.cpp
     elidedlabel.cpp
     differenceview.cpp
     messagearea.cpp
+    paneltabs.cpp
+    parts.cpp
+    segments.cpp
     spokenlabel.cpp
     style/appstyle.cpp
     style/icons.cpp

@@ -3,12 +3,15 @@
 #include "app/widgets/codeview.h"
 
 #include "app/widgets/codehighlighter.h"
+#include "app/widgets/codelayout.h"
+#include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/theme/theme.h"
 
 #include <KSyntaxHighlighting/Definition>
 #include <KSyntaxHighlighting/Repository>
 #include <QFontDatabase>
 #include <QHelpEvent>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -26,7 +29,8 @@ using Kind = CodeMark::Kind;
 
 bool isWholeLine(Kind kind)
 {
-    return kind == Kind::Selected || kind == Kind::Added || kind == Kind::Removed;
+    return kind == Kind::Selected || kind == Kind::Added || kind == Kind::Removed
+        || kind == Kind::Edited;
 }
 
 bool isProblem(Kind kind)
@@ -61,6 +65,15 @@ QTextCharFormat lookOf(Kind kind)
     case Kind::Removed:
         look.setBackground(palette.removed);
         break;
+    case Kind::Edited:
+        look.setBackground(mixed(palette.surface, palette.pending, 0.14));
+        break;
+    case Kind::AddedWord:
+    case Kind::RemovedWord:
+        look.setBackground(
+            mixed(palette.surface, kind == Kind::AddedWord ? palette.ok : palette.error, 0.38));
+        look.setForeground(palette.text);
+        break;
     case Kind::Error:
     case Kind::Warning:
     case Kind::Hint:
@@ -69,22 +82,6 @@ QTextCharFormat lookOf(Kind kind)
         break;
     }
     return look;
-}
-
-/// One for each line: the width of the view is painted for the line of a cursor only.
-QList<QTextEdit::ExtraSelection> wholeLines(const QTextCursor &range, QTextCharFormat look)
-{
-    look.setProperty(QTextFormat::FullWidthSelection, true);
-    const QTextDocument *document = range.document();
-    const QTextBlock last
-        = document->findBlock(std::max(range.selectionStart(), range.selectionEnd() - 1));
-    QList<QTextEdit::ExtraSelection> selections;
-    for (QTextBlock line = document->findBlock(range.selectionStart());
-        line.isValid() && line.blockNumber() <= last.blockNumber();
-        line = line.next()) {
-        selections.append({QTextCursor(line), look});
-    }
-    return selections;
 }
 
 /// A square, a triangle and a circle: the shape says it without the colour.
@@ -138,6 +135,9 @@ CodeView::CodeView(QWidget *parent)
     : QPlainTextEdit(parent)
     , m_margin(new Margin(this))
 {
+    auto *text = new QTextDocument(this);
+    text->setDocumentLayout(new CodeLayout(text));
+    setDocument(text);
     setReadOnly(true);
     setLineWrapMode(NoWrap);
     setFrameShape(NoFrame);
@@ -206,7 +206,7 @@ void CodeView::showLine(int line)
     const QRectF box = blockBoundingGeometry(block).translated(contentOffset());
     if (block.isValid() && (box.top() < 0 || box.bottom() > viewport()->height())) {
         verticalScrollBar()->setValue(
-            std::max(0, line - viewport()->height() / std::max(1, fontMetrics().height()) / 3));
+            std::max(0, block.firstLineNumber() - viewport()->height() / rowHeight() / 3));
     }
 }
 
@@ -226,29 +226,72 @@ void CodeView::applyTheme()
 void CodeView::applyMarks()
 {
     QList<QTextEdit::ExtraSelection> selections;
-    if (!isReadOnly()) {
-        QTextCharFormat look;
-        look.setBackground(Theme::instance()->raised());
-        QTextCursor here = textCursor();
-        here.clearSelection();
-        selections += wholeLines(here, look);
-    }
     for (const QList<PlacedMark> &layer : std::as_const(m_marks)) {
         for (const PlacedMark &placed : layer) {
-            const QTextCharFormat look = lookOf(placed.mark.kind);
-            if (isWholeLine(placed.mark.kind)) {
-                selections += wholeLines(placed.cursor, look);
-            } else {
-                selections.append({placed.cursor, look});
+            if (!isWholeLine(placed.mark.kind)) {
+                selections.append({placed.cursor, lookOf(placed.mark.kind)});
             }
         }
     }
     setExtraSelections(selections);
+    viewport()->update();
+}
+
+// Whole lines are filled here, because an extra selection fills only one row of a wrapped line.
+void CodeView::paintEvent(QPaintEvent *event)
+{
+    QPainter painter(viewport());
+    for (QTextBlock line = firstVisibleBlock(); line.isValid(); line = line.next()) {
+        const QRectF box = blockBoundingGeometry(line).translated(contentOffset());
+        if (box.top() > event->rect().bottom()) {
+            break;
+        }
+        const QRectF row(0, box.top(), viewport()->width(), box.height());
+        if (!isReadOnly() && line == textCursor().block()) {
+            painter.fillRect(row, Theme::instance()->raised());
+        }
+        for (const QList<PlacedMark> &layer : std::as_const(m_marks)) {
+            for (const auto &[mark, cursor] : layer) {
+                const int start = cursor.selectionStart();
+                if (isWholeLine(mark.kind) && start < line.position() + line.length()
+                    && std::max(start, cursor.selectionEnd() - 1) >= line.position()) {
+                    painter.fillRect(row, lookOf(mark.kind).background());
+                }
+            }
+        }
+    }
+    painter.end();
+    QPlainTextEdit::paintEvent(event);
+}
+
+void CodeView::setLineNumbers(const QList<LineNumbers> &numbers)
+{
+    m_numbers = numbers;
+    fitMargin();
+    m_margin->update();
+}
+
+QString CodeView::marginText(int line) const
+{
+    const auto column = [this](int number) {
+        return (number > 0 ? QString::number(number) : QString()).rightJustified(m_digits);
+    };
+    if (m_numbers.isEmpty()) {
+        return column(line + 1);
+    }
+    const auto [before, after] = m_numbers.value(line);
+    const QChar sign = (before > 0) == (after > 0) ? u' ' : after > 0 ? u'+' : u'−';
+    return column(before) + u' ' + column(after) + u' ' + sign;
 }
 
 void CodeView::fitMargin()
 {
-    const int digits = std::max(2, int(QString::number(blockCount()).size()));
+    int largest = blockCount();
+    for (const LineNumbers &numbers : std::as_const(m_numbers)) {
+        largest = std::max({largest, numbers.before, numbers.after});
+    }
+    m_digits = std::max(2, int(QString::number(largest).size()));
+    const int digits = int(marginText(0).size());
     const int width
         = fontMetrics().horizontalAdvance(u'9') * (digits + 2) + Theme::instance()->gap();
     setViewportMargins(width, 0, 0, 0);
@@ -262,7 +305,7 @@ void CodeView::paintMargin(QPainter &painter, const QRect &area) const
     const QMap<int, Kind> problems = problemLines();
     const int here = textCursor().blockNumber();
     const int digit = fontMetrics().horizontalAdvance(u'9');
-    const int height = fontMetrics().height();
+    const int height = rowHeight();
     painter.fillRect(area, palette.surface);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(font());
@@ -273,8 +316,8 @@ void CodeView::paintMargin(QPainter &painter, const QRect &area) const
         const bool isHere = !isReadOnly() && number == here;
         painter.setPen(isHere ? palette.text : palette.textMuted);
         painter.drawText(QRectF(0, top, m_margin->width() - Theme::instance()->gap(), height),
-            Qt::AlignRight,
-            QString::number(number + 1));
+            Qt::AlignRight | Qt::AlignVCenter | Qt::TextIncludeTrailingSpaces,
+            marginText(number));
         if (const auto problem = problems.constFind(number); problem != problems.cend()) {
             const qreal side = digit;
             paintSign(painter, {digit * 0.5, top + (height - side) / 2, side, side}, *problem);
@@ -316,8 +359,39 @@ QString CodeView::toolTipAt(const QPoint &point) const
     return texts.join(u"\n"_s);
 }
 
+int CodeView::rowHeight() const
+{
+    return fontMetrics().height() + 2 * CodeLayout::kPadding;
+}
+
+/// Moves a point between two rows onto the nearer one. Qt would take it for the end of a row.
+QPointF CodeView::onRow(const QPointF &point) const
+{
+    const QTextBlock block = cursorForPosition(point.toPoint()).block();
+    const qreal top = blockBoundingGeometry(block).translated(contentOffset()).top();
+    for (int row = 0; row < block.layout()->lineCount(); ++row) {
+        const qreal middle = top + block.layout()->lineAt(row).rect().center().y();
+        if (std::abs(point.y() - middle) <= (rowHeight() + 1) / 2.0) {
+            return {point.x(), middle};
+        }
+    }
+    return point;
+}
+
 bool CodeView::viewportEvent(QEvent *event)
 {
+    if (const auto *mouse = dynamic_cast<QMouseEvent *>(event)) {
+        QMouseEvent moved(mouse->type(),
+            onRow(mouse->position()),
+            mouse->scenePosition(),
+            mouse->globalPosition(),
+            mouse->button(),
+            mouse->buttons(),
+            mouse->modifiers(),
+            mouse->source(),
+            mouse->pointingDevice());
+        return QPlainTextEdit::viewportEvent(&moved);
+    }
     if (event->type() == QEvent::ToolTip) {
         const auto *help = static_cast<QHelpEvent *>(event);
         QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), viewport());

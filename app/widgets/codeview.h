@@ -17,6 +17,9 @@ struct CodeMark
         Selected, ///< the lines of what is selected elsewhere
         Added, ///< whole lines, as are Removed
         Removed,
+        Edited, ///< whole lines that the last edit changed
+        AddedWord,
+        RemovedWord,
         Found, ///< by a search
         FoundHere, ///< the hit that the search stands at
         Error, ///< underlined, with a sign beside the line, as are Warning and Hint
@@ -28,6 +31,14 @@ struct CodeMark
     int end = 0; ///< excluded
     QString toolTip;
     friend bool operator==(const CodeMark &, const CodeMark &) = default;
+};
+
+/// The numbers of one shown line in the two compared files; 0 = it is not in that file.
+struct LineNumbers
+{
+    int before = 0;
+    int after = 0;
+    friend bool operator==(const LineNumbers &, const LineNumbers &) = default;
 };
 
 /// A text in a fixed-width font, coloured by its language, with line numbers. Read-only unless told
@@ -52,11 +63,16 @@ public:
     /// Where the layer's marks are now.
     [[nodiscard]] QList<CodeMark> marks(Layer layer) const;
 
+    /// One for each line of a comparison. Without any, the lines are counted.
+    void setLineNumbers(const QList<LineNumbers> &numbers);
+
     /// Brings a line (from 0) into view without moving the cursor; nothing happens when it is.
     void showLine(int line);
+    [[nodiscard]] int rowHeight() const;
 
 protected:
     bool viewportEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
 
@@ -71,6 +87,8 @@ private:
     void applyTheme();
     void applyMarks();
     void fitMargin();
+    [[nodiscard]] QPointF onRow(const QPointF &point) const;
+    [[nodiscard]] QString marginText(int line) const;
     void paintMargin(QPainter &painter, const QRect &area) const;
     /// The worst finding of each line.
     [[nodiscard]] QMap<int, CodeMark::Kind> problemLines() const;
@@ -79,6 +97,8 @@ private:
     Margin *m_margin;
     CodeHighlighter *m_highlighter = nullptr; ///< made with the first language
     QMap<Layer, QList<PlacedMark>> m_marks;
+    QList<LineNumbers> m_numbers;
+    int m_digits = 2; ///< of the largest line number
 };
 
 } // namespace castello

@@ -5,7 +5,6 @@
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QApplication>
-#include <QDockWidget>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPointer>
@@ -20,7 +19,17 @@ namespace {
 bool takesKeys(const QWidget *widget)
 {
     return (widget->focusPolicy() & Qt::TabFocus) != 0 && widget->isEnabled()
-        && widget->focusProxy() == nullptr && isInSight(widget);
+        && widget->focusProxy() == nullptr && widget->isVisible();
+}
+
+constexpr auto kTabRank = "castelloTabRank";
+
+int tabRankOf(const QWidget *widget)
+{
+    while (widget->parentWidget() != nullptr && !widget->property(kTabRank).isValid()) {
+        widget = widget->parentWidget();
+    }
+    return widget->property(kTabRank).toInt();
 }
 
 bool isContent(const QWidget *widget)
@@ -31,29 +40,25 @@ bool isContent(const QWidget *widget)
 
 } // namespace
 
-bool isInSight(const QWidget *widget)
+void setTabRank(QWidget *area, int rank)
 {
-    for (const QWidget *at = widget; at != nullptr; at = at->parentWidget()) {
-        // What is behind a tab is visible for Qt, beyond the edge of the window.
-        if (qobject_cast<const QDockWidget *>(at)
-            && (at->visibleRegion().isEmpty()
-                || std::min(at->width(), at->height()) < kSmallestPanel)) {
-            return false;
-        }
-    }
-    return widget->isVisible();
+    area->setProperty(kTabRank, rank);
 }
 
 QWidget *tabNeighbour(QWidget *from, bool next)
 {
-    QWidget *at = from;
+    QWidget *window = from->window();
+    QList<QWidget *> order;
+    QWidget *at = window;
     do {
-        at = next ? at->nextInFocusChain() : at->previousInFocusChain();
-        if (at != from && at->window() == from->window() && takesKeys(at)) {
-            return at;
+        if (at == from || (at->window() == window && takesKeys(at))) {
+            order.append(at);
         }
-    } while (at != from);
-    return nullptr;
+        at = at->nextInFocusChain();
+    } while (at != window);
+    std::ranges::stable_sort(order, {}, tabRankOf);
+    const qsizetype count = order.size();
+    return count < 2 ? nullptr : order.at((order.indexOf(from) + count + (next ? 1 : -1)) % count);
 }
 
 bool focusInto(QWidget *area)
@@ -74,7 +79,7 @@ bool focusInto(QWidget *area)
     QWidget *taker = content != takers.cend()  ? *content
         : takers.contains(area->focusWidget()) ? area->focusWidget()
                                                : takers.first();
-    taker->window()->activateWindow(); // a panel may float
+
     taker->setFocus(Qt::TabFocusReason);
     return true;
 }

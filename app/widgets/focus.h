@@ -9,12 +9,9 @@ class QWidget;
 
 namespace castello {
 
-/// A dock that is narrower or lower is folded.
-inline constexpr int kSmallestPanel = 24;
-
-/// Whether a person sees it, or scrolls to it: not hidden, and its panel neither behind another tab
-/// nor folded.
-[[nodiscard]] bool isInSight(const QWidget *widget);
+/// Tab goes through the areas of a window in the order of these numbers, whenever their widgets
+/// were created. A widget belongs to the nearest area around it.
+void setTabRank(QWidget *area, int rank);
 /// The next or previous one that Tab leads to in the same window: what is out of sight is passed
 /// over. Nothing when there is no other.
 [[nodiscard]] QWidget *tabNeighbour(QWidget *from, bool next);

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/itemmarks.h"
 
+#include "app/widgets/style/icons.h"
 #include "qml/diagram/canvaslook.h"
+#include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/diagram/drawing/marks.h"
 #include "qml/theme/theme.h"
 
@@ -164,6 +166,30 @@ void paintSeverity(QPainter &painter, const QRectF &square, Severity severity)
     }
     paintExclamation(painter, square);
     painter.restore();
+}
+
+QIcon itemTile(const QString &glyph)
+{
+    using enum CanvasLook::Hue;
+    static const QMap<CanvasLook::Hue, QString> glyphs {
+        {Blue, u"controlplane network endpoint"_s},
+        {Sky, u"loadbalancer ingress certificate gateway lock"_s},
+        {Violet, u"flux repository"_s},
+        {Teal, u"storage backups"_s},
+        {Pink, u"app page chart monitoring"_s},
+        {Orange, u"host cloud zone"_s},
+        {Amber, u"metrics alerts note frame"_s},
+    };
+    const auto found = std::ranges::find_if(
+        glyphs, [&glyph](const QString &names) { return names.split(u' ').contains(glyph); });
+    return tileIcon(glyph, DiagramColors::tile(found == glyphs.cend() ? Slate : found.key()));
+}
+
+QIcon itemTile(const Castle &castle, const QString &path)
+{
+    const Group *group = castle.findGroup(keyOf(path));
+    return itemTile(itemIcon(itemKindAt(path).value_or(ItemKind::Castle),
+        group != nullptr ? group->role : MachineRole::Worker));
 }
 
 } // namespace castello

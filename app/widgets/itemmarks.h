@@ -7,6 +7,7 @@
 #include "qml/workspace/livestate.h"
 
 #include <QColor>
+#include <QIcon>
 #include <QString>
 
 class QPainter;
@@ -26,5 +27,10 @@ void paintState(QPainter &painter, const QRectF &square, ItemState state);
 [[nodiscard]] QColor severityColor(Severity severity);
 /// Octagon with a bar (error), triangle (warning), disc (hint).
 void paintSeverity(QPainter &painter, const QRectF &square, Severity severity);
+
+/// A glyph on a tile in the colour that its kind of item has on the canvas.
+[[nodiscard]] QIcon itemTile(const QString &glyph);
+/// The same for the item at a path.
+[[nodiscard]] QIcon itemTile(const Castle &castle, const QString &path);
 
 } // namespace castello

@@ -137,12 +137,13 @@ void MessageArea::post(Message message)
     QAccessible::updateAccessibility(&alert);
 }
 
-void MessageArea::floatOver(QWidget *area, int besides)
+void MessageArea::floatOver(QWidget *area, const QMargins &besides)
 {
     if (m_area != nullptr) {
         m_area->removeEventFilter(this);
     }
     m_area = area;
+    area->parentWidget()->installEventFilter(this); // the area moves with it
     m_besides = besides;
     area->installEventFilter(this);
     place();
@@ -155,9 +156,11 @@ void MessageArea::place()
         return;
     }
     const int margin = Theme::instance()->gap();
-    const int width = std::max(m_area->width() - 2 * margin - m_besides, minimumSizeHint().width());
+    const int width = std::max(m_area->width() - 2 * margin - m_besides.left() - m_besides.right(),
+        minimumSizeHint().width());
     const int height = hasHeightForWidth() ? heightForWidth(width) : sizeHint().height();
-    const QPoint corner(margin, m_area->height() - margin - height);
+    const QPoint corner(
+        margin + m_besides.left(), m_area->height() - margin - m_besides.bottom() - height);
     setGeometry({m_area->mapTo(parentWidget(), corner), QSize(width, height)});
     raise();
 }

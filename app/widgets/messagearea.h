@@ -50,8 +50,8 @@ public:
         m_remedies.insert(words, action);
     }
     /// From now on they lie along the lower edge of `area`, which is below the same parent, and
-    /// leave the last `besides` pixels there free.
-    void floatOver(QWidget *area, int besides = 0);
+    /// leave the margins `besides` free.
+    void floatOver(QWidget *area, const QMargins &besides = {});
 
 protected:
     bool event(QEvent *event) override;
@@ -63,7 +63,7 @@ private:
     QVBoxLayout *m_bars;
     QMap<QString, MessageAction> m_remedies;
     QPointer<QWidget> m_area;
-    int m_besides = 0;
+    QMargins m_besides;
 };
 
 } // namespace castello

@@ -9,37 +9,43 @@ target_sources(castello_window PRIVATE
     commandpalette/fuzzymatch.cpp
     commands/accesscommands.cpp
     commands/canvascommands.cpp
+    commands/counterparts.cpp
     commands/diagramcommands.cpp
+    commands/discardcommand.cpp
     commands/drawingcommands.cpp
     commands/drillcommands.cpp
+    commands/exportcommands.cpp
     commands/filecommands.cpp
     commands/fluxcommands.cpp
     commands/identitycommands.cpp
     commands/importcommand.cpp
     commands/importpage.cpp
+    commands/jobcommands.cpp
     commands/kubeconfigcommand.cpp
+    commands/maintenancecommands.cpp
+    commands/movecommand.cpp
     commands/operationcommands.cpp
     commands/ownterminal.cpp
     commands/panelcommands.cpp
     commands/runcommands.cpp
+    commands/secretcommands.cpp
+    commands/setupfixes.cpp
     commands/snapshotcommand.cpp
     commands/subjectcommands.cpp
     commands/themecommands.cpp
     commands/tofucommand.cpp
     commands/versionscommand.cpp
     desktopnotifier.cpp
-    dockfolding.cpp
     files/autosave.cpp
     files/fileguard.cpp
     files/filewatch.cpp
     files/openrequests.cpp
     files/recoverydialog.cpp
     files/savedcastle.cpp
-    lazypanels.cpp
     lifetimenotice.cpp
-    maintoolbar.cpp
     mainwindow.cpp
     menus.cpp
+    panellayout.cpp
     runnotice.cpp
     runwindow.cpp
     selftest.cpp
@@ -47,6 +53,10 @@ target_sources(castello_window PRIVATE
     settings/settingsdialog.cpp
     settings/shortcutmodel.cpp
     statusline.cpp
+    targetswitch.cpp
+    topbar.cpp
     welcome/welcomepage.cpp
+    windowcommands.cpp
     workbench.cpp
+    workbenchpanels.cpp
 )

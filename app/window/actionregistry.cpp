@@ -64,6 +64,19 @@ QAction *ActionRegistry::add(const QString &id, QAction *action, const QKeySeque
     return action;
 }
 
+QAction *ActionRegistry::add(const QString &id,
+    const QString &text,
+    const QString &purpose,
+    QObject *context,
+    const std::function<void()> &act,
+    const QKeySequence &shortcut)
+{
+    QAction *action = add(id, text, shortcut);
+    describe(action, purpose);
+    connect(action, &QAction::triggered, context, act);
+    return action;
+}
+
 QAction *ActionRegistry::action(const QString &id) const
 {
     const auto it = std::ranges::find(m_actions, id, &QObject::objectName);

@@ -8,9 +8,11 @@
 #include <QList>
 #include <QObject>
 
+#include <functional>
+
 namespace castello {
 
-/// Every command of the window, by a stable id: menus, toolbar, shortcuts and the command palette
+/// Every command of the window, by a stable id: menus, top bar, shortcuts and the command palette
 /// are made of these, so that nothing can be done in one place only.
 class ActionRegistry : public QObject
 {
@@ -23,6 +25,14 @@ public:
     QAction *add(const QString &id, const QString &text, const QKeySequence &shortcut = {});
     /// One that exists already, such as the undo stack's.
     QAction *add(const QString &id, QAction *action, const QKeySequence &shortcut = {});
+    /// Registers, describes and connects a command in one call.
+    QAction *add(const QString &id,
+        const QString &text,
+        const QString &purpose,
+        QObject *context,
+        const std::function<void()> &act,
+        const QKeySequence &shortcut = {});
+
     /// Precondition: it was registered.
     [[nodiscard]] QAction *action(const QString &id) const;
     [[nodiscard]] const QList<QAction *> &actions() const { return m_actions; }

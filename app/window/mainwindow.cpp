@@ -4,46 +4,30 @@
 
 #include "app/panels/canvas/canvasview.h"
 #include "app/providers/connectdialog.h"
-#include "app/widgets/browser.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/messagearea.h"
 #include "app/widgets/style/icons.h"
 #include "app/window/aboutdialog.h"
 #include "app/window/commandpalette/commandpalette.h"
 #include "app/window/commandpalette/findables.h"
-#include "app/window/commands/accesscommands.h"
-#include "app/window/commands/canvascommands.h"
-#include "app/window/commands/diagramcommands.h"
-#include "app/window/commands/drawingcommands.h"
-#include "app/window/commands/drillcommands.h"
 #include "app/window/commands/filecommands.h"
-#include "app/window/commands/fluxcommands.h"
 #include "app/window/commands/identitycommands.h"
-#include "app/window/commands/importcommand.h"
-#include "app/window/commands/kubeconfigcommand.h"
 #include "app/window/commands/operationcommands.h"
 #include "app/window/commands/panelcommands.h"
 #include "app/window/commands/runcommands.h"
-#include "app/window/commands/snapshotcommand.h"
 #include "app/window/commands/themecommands.h"
-#include "app/window/commands/tofucommand.h"
-#include "app/window/commands/versionscommand.h"
 #include "app/window/desktopnotifier.h"
 #include "app/window/files/fileguard.h"
 #include "app/window/lifetimenotice.h"
-#include "app/window/maintoolbar.h"
 #include "app/window/menus.h"
 #include "app/window/runnotice.h"
 #include "app/window/statusline.h"
+#include "app/window/topbar.h"
 #include "app/window/welcome/welcomepage.h"
 #include "app/window/workbench.h"
-#include "backends/engine/core/folders.h"
-#include "model/providers/providerkind.h"
 #include "qml/canvas/models/examples.h"
 
 #include <QCloseEvent>
-#include <QDesktopServices>
-#include <QDir>
 #include <QFileInfo>
 #include <QMenuBar>
 #include <QScreen>
@@ -59,21 +43,9 @@ namespace {
 
 /// What a window system puts around a window, about.
 constexpr QSize kFrame(8, 40);
+constexpr QMargins kCodeControls {
+    290, 0, 280, 36}; ///< the side columns, and the buttons below the text
 constexpr int kZoomBarWidth = 180; ///< with the gap before it; messages lie beside it
-
-/// In the desktop's viewer; where that is not possible, its path is shown.
-void openLogFile(QWidget *parent)
-{
-    const QString file = logFile();
-    const bool exists = QFileInfo::exists(file);
-    if (!exists || !QDesktopServices::openUrl(QUrl::fromLocalFile(file))) {
-        showToCopy(MainWindow::tr("Log file"),
-            exists ? MainWindow::tr("No program could open the log. The file is:")
-                   : MainWindow::tr("Nothing has been logged yet. The file will be:"),
-            QDir::toNativeSeparators(file),
-            parent);
-    }
-}
 
 /// The others do something to a castle, or show something of it.
 bool isForNoCastle(const QString &command)
@@ -88,7 +60,8 @@ bool isForNoCastle(const QString &command)
         u"view.commandPalette"_s,
         u"view.fullScreen"_s,
         u"run.cancel"_s};
-    return commands.contains(command) || command.startsWith("help."_L1)
+    return commands.contains(command)
+        || (command.startsWith("help."_L1) && command != u"help.report")
         || ThemeCommands::ids().contains(command);
 }
 
@@ -117,101 +90,6 @@ MainWindow::~MainWindow()
     qDeleteAll(findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
 }
 
-void MainWindow::makeCommands()
-{
-    QUndoStack *stack = m_workspace.session.undoStack();
-    QAction *undo = stack->createUndoAction(this, tr("&Undo"));
-    QAction *redo = stack->createRedoAction(this, tr("&Redo"));
-    m_actions.add(u"edit.undo"_s, undo, QKeySequence::Undo);
-    m_actions.add(u"edit.redo"_s, redo, QKeySequence::Redo);
-    // Behind the registry, which first has a field tell what is being typed there.
-    disconnect(undo, &QAction::triggered, stack, nullptr);
-    disconnect(redo, &QAction::triggered, stack, nullptr);
-    connect(undo, &QAction::triggered, stack, &QUndoStack::undo);
-    connect(redo, &QAction::triggered, stack, &QUndoStack::redo);
-    const auto follow = [stack, undo, redo] {
-        setObstacle(undo, stack->canUndo() ? QString() : tr("Nothing to undo"));
-        setObstacle(redo, stack->canRedo() ? QString() : tr("Nothing to redo"));
-    };
-    connect(stack, &QUndoStack::indexChanged, this, follow);
-    connect(stack, &QUndoStack::canUndoChanged, this, follow);
-    connect(stack, &QUndoStack::canRedoChanged, this, follow);
-    follow();
-    m_files = new FileCommands({&m_workspace, &m_actions, &m_settings, m_messages, this});
-    m_guard = new FileGuard(&m_workspace.session, m_messages, this);
-    m_runs = new RunCommands(&m_workspace, &m_actions, this);
-    m_identity = new IdentityCommands(&m_workspace.run, &m_actions, m_messages, this);
-    new ImportCommand(&m_workspace, &m_actions, m_files, m_messages, this);
-    new FluxCommands(&m_workspace, &m_actions, m_messages, this);
-    new KubeconfigCommand(&m_workspace, &m_actions, m_messages, this);
-    new TofuCommand(&m_workspace, &m_actions, m_messages, this);
-    new SnapshotCommand(&m_workspace, &m_actions, m_messages, this);
-    m_themes = new ThemeCommands(&m_settings, &m_actions, this);
-    addWindowCommands();
-}
-
-void MainWindow::addWindowCommands()
-{
-    const auto add = [this](const QString &id,
-                         const QString &text,
-                         const QString &purpose,
-                         const QKeySequence &shortcut,
-                         auto slot) {
-        QAction *action = m_actions.add(id, text, shortcut);
-        describe(action, purpose);
-        connect(action, &QAction::triggered, this, slot);
-    };
-    add(u"file.settings"_s,
-        tr("Se&ttings…"),
-        tr("Language, theme, secrets, lab and shortcuts"),
-        Qt::CTRL | Qt::Key_Comma,
-        [this] { showSettings(SettingsDialog::Page::General); });
-    for (const ProviderUi &ui : providerUis()) {
-        add(ui.connectCommand(),
-            ui.connectText,
-            ui.connectPurpose,
-            ui.kind == &usualKind() ? QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_P)
-                                    : QKeySequence(),
-            [this, ui] { showProviders({}, ui); });
-    }
-    add(u"file.quit"_s, tr("&Quit"), tr("Closes the window"), QKeySequence::Quit, [this] {
-        close();
-    });
-    add(u"view.commandPalette"_s,
-        tr("&Commands…"),
-        tr("Finds any command by a few letters"),
-        Qt::CTRL | Qt::Key_K,
-        &MainWindow::showCommandPalette);
-    add(u"view.resetLayout"_s,
-        tr("Reset &layout"),
-        tr("Puts every panel back where it was at first"),
-        {},
-        [this] { m_workbench->resetLayout(); });
-    add(u"view.fullScreen"_s,
-        tr("F&ull screen"),
-        tr("Fills the screen with the window, or gives it back"),
-        Qt::Key_F11,
-        [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
-    add(u"help.welcome"_s,
-        tr("&Welcome"),
-        tr("Shows the welcome page; the castle stays open"),
-        {},
-        &MainWindow::showWelcome);
-    add(u"help.shortcuts"_s,
-        tr("&Keyboard shortcuts…"),
-        tr("Lists every shortcut, to learn and to change"),
-        Qt::CTRL | Qt::Key_Slash,
-        [this] { showSettings(SettingsDialog::Page::Shortcuts); });
-    add(u"help.log"_s,
-        tr("Open the &log file"),
-        tr("Shows Castello’s calls to servers, and the steps of its runs"),
-        {},
-        [this] { openLogFile(this); });
-    add(u"help.about"_s, tr("&About Castello"), tr("Version and licence"), {}, [this] {
-        showAbout();
-    });
-}
-
 void MainWindow::makeShell()
 {
     auto *center = new QWidget(this);
@@ -228,29 +106,23 @@ void MainWindow::makeShell()
     column->setSpacing(0);
     column->addWidget(m_pages);
     m_messages->setParent(center); // and in no layout: it moves nothing
-    m_messages->floatOver(m_workbench->canvas(), kZoomBarWidth);
-    new CanvasCommands(&m_workspace, m_workbench->canvas(), &m_actions);
-    new DiagramCommands(m_workbench->canvas()->viewModel(), &m_actions, m_messages, m_workbench);
-    new DrawingCommands(&m_workspace, &m_actions, m_workbench->canvas()->viewModel(), this);
-    // Children of a widget, so that they end before the workspace does.
-    const auto *access = new AccessCommands(&m_workspace, &m_actions, m_messages, m_workbench);
-    new VersionsCommand(&m_workspace, &m_actions, m_messages, m_workbench);
-    m_operations = new OperationCommands(&m_workspace, &m_actions, m_messages, m_workbench);
-    connect(
-        access, &AccessCommands::logWanted, m_workbench, [this] { m_workbench->goTo(u"logs"_s); });
-    connect(m_actions.action(u"run.refresh"_s),
-        &QAction::triggered,
-        &m_workspace.monitor,
-        &CastleMonitor::lookNow);
-    addDrillCommands(&m_workspace, &m_actions, m_workbench);
-    m_toolBar = new MainToolBar(&m_workspace, &m_actions, this);
-    addToolBar(m_toolBar);
+    auto *panels = new PanelCommands(m_workbench, &m_actions);
+    addWorkbenchCommands();
+    addSetupCommands();
+    m_topBar = new TopBar(&m_workspace,
+        &m_actions,
+        m_workbench,
+        makeMenus(menuBar(), m_actions, m_settings, m_files, *panels));
+    menuBar()->hide();
+    column->insertWidget(0, m_topBar);
     auto *status = new StatusLine(&m_workspace, this);
-    status->offer(m_actions.action(u"view.commandPalette"_s));
+    status->offer(m_actions.action(u"view.fold"_s));
     setStatusBar(status);
-    const auto *panels
-        = new PanelCommands(m_workbench, {status, m_toolBar, m_messages}, &m_actions);
-    makeMenus(menuBar(), m_actions, m_settings, m_files, *panels);
+    panels->setSurroundings({status, m_topBar, m_messages});
+    setTabRank(m_messages, 10);
+    setTabRank(status, 11);
+    placeMessages();
+    connect(m_workbench, &Workbench::arranged, this, &MainWindow::placeMessages);
     connect(
         status, &StatusLine::problemsClicked, this, [this] { m_workbench->goTo(u"problems"_s); });
     connect(status, &StatusLine::healthClicked, this, [this] { m_workbench->goTo(u"health"_s); });
@@ -268,7 +140,11 @@ void MainWindow::connectParts()
     connect(&session, &DocumentSession::documentChanged, m_messages, [this] {
         m_messages->dismiss(u"refusedChange"_s);
     });
-    connect(m_files, &FileCommands::opened, this, &MainWindow::showWorkbench);
+    connect(m_files, &FileCommands::opened, this, [this] {
+        m_workbench->setMode(Workbench::Mode::Design);
+        m_workbench->conceal(u"run"_s); // it was that of another castle
+        showWorkbench();
+    });
     connect(m_files, &FileCommands::opened, m_guard, &FileGuard::adopt);
     connect(m_files, &FileCommands::opened, this, &MainWindow::offerToResume);
     connect(m_files, &FileCommands::sampleOpened, this, &MainWindow::offerToRehearse);
@@ -276,10 +152,7 @@ void MainWindow::connectParts()
         &CanvasViewModel::exampleWanted,
         m_files,
         [this](const QString &name) { m_files->openAsking(exampleFile(name)); });
-    connect(m_workbench,
-        &Workbench::connectWanted,
-        m_actions.action(u"castle.connect"_s),
-        &QAction::trigger);
+
     connect(m_workbench->canvas()->viewModel(),
         &CanvasViewModel::providerWanted,
         m_actions.action(u"castle.connect"_s),
@@ -307,6 +180,10 @@ void MainWindow::connectParts()
     connect(run, &RunController::runStarted, this, &MainWindow::rememberCastle);
     connect(run, &RunController::runStarted, m_guard, &FileGuard::putAside);
     connect(m_runs, &RunCommands::panelWanted, m_workbench, &Workbench::reveal);
+    connect(m_runs, &RunCommands::diffWanted, m_workbench, [this](const QString &item) {
+        m_workspace.selection.select(item);
+        m_workbench->setMode(Workbench::Mode::Code);
+    });
     connect(m_runs, &RunCommands::problemsWanted, m_workbench, [this] {
         m_workbench->goTo(u"problems"_s);
     });
@@ -334,7 +211,7 @@ void MainWindow::begin(const QString &file)
     if (!restoreGeometry(m_settings.geometry())) {
         resize(size().boundedTo(screen()->availableSize() - kFrame)); // a first start
     }
-    m_workbench->restoreLayout(m_settings.dockLayout());
+    m_workbench->setPanelLayout(PanelLayout::restore(m_settings.dockLayout()));
     if (!file.isEmpty()) {
         showWelcome();
         m_files->openAsking(file);
@@ -390,7 +267,7 @@ void MainWindow::showWelcome()
     m_welcome->offerBack(isCastleOpen() ? m_workspace.session.title() : QString());
     m_messages->dismiss(u"sampleBanner"_s);
     m_pages->setCurrentWidget(m_welcome);
-    m_toolBar->hide();
+
     focusInto(m_welcome);
     followPage();
 }
@@ -398,7 +275,7 @@ void MainWindow::showWelcome()
 void MainWindow::showWorkbench()
 {
     m_pages->setCurrentWidget(m_workbench);
-    m_toolBar->show();
+
     m_workbench->goTo(u"canvas"_s);
     followPage();
 }
@@ -407,8 +284,10 @@ void MainWindow::followPage()
 {
     const bool isOpen = m_pages->currentWidget() == m_workbench;
     statusBar()->setVisible(isOpen); // it is about the castle
-    isOpen ? m_messages->floatOver(m_workbench->canvas(), kZoomBarWidth)
-           : m_messages->floatOver(m_welcome);
+    m_topBar->setVisible(isOpen);
+    m_topBar->setOpensMenus(!m_settings.showsMenuBar());
+    menuBar()->setVisible(!isOpen || m_settings.showsMenuBar()); // the top bar has the menus too
+    placeMessages();
     const QString first
         = isCastleOpen() ? tr("Go back to the castle first") : tr("Open a castle first");
     for (QAction *action : m_actions.actions()) {
@@ -416,6 +295,17 @@ void MainWindow::followPage()
         setBarrier(action, isBarred ? first : QString());
     }
     showTitle();
+}
+
+void MainWindow::placeMessages()
+{
+    if (m_pages->currentWidget() != m_workbench) {
+        m_messages->floatOver(m_welcome);
+    } else if (m_workbench->mode() == Workbench::Mode::Code) {
+        m_messages->floatOver(m_workbench->center(), kCodeControls);
+    } else {
+        m_messages->floatOver(m_workbench->center(), {0, 0, kZoomBarWidth, 0});
+    }
 }
 
 void MainWindow::showSettings(SettingsDialog::Page page)
@@ -436,6 +326,11 @@ void MainWindow::showCommandPalette()
 void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
 {
     ConnectDialog *dialog = ui.connect(&m_workspace, key, this);
+    if (m_workbench->mode() == Workbench::Mode::Setup) { // which has its own line for the age key
+        connect(dialog, &ConnectDialog::imported, &m_workspace.access, &SiteAccess::keysChanged);
+        dialog->open();
+        return;
+    }
     connect(dialog, &ConnectDialog::identityMade, m_identity, &IdentityCommands::askToKeepACopy);
     connect(dialog, &ConnectDialog::imported, this, [this](const QString &path) {
         m_workspace.selection.select(path);
@@ -530,7 +425,7 @@ void MainWindow::showTitle()
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     if (m_mayClose) {
-        m_settings.setWindow(saveGeometry(), m_workbench->saveLayout());
+        m_settings.setWindow(saveGeometry(), m_workbench->panelLayout().save());
         event->accept();
         return;
     }

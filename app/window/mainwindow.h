@@ -11,7 +11,6 @@
 #include <QMainWindow>
 
 class QStackedWidget;
-class QToolBar;
 
 namespace castello {
 
@@ -22,11 +21,12 @@ class MessageArea;
 class OperationCommands;
 class RunCommands;
 class ThemeCommands;
+class TopBar;
 class WelcomePage;
 class Workbench;
 
-/// The window: canvas in the middle, panels in docks around it, every command in menus, toolbar and
-/// command palette; the welcome page while no castle is open.
+/// The window: the top bar, the workbench and the status bar, or the welcome page while no castle
+/// is open.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT
@@ -56,17 +56,20 @@ public Q_SLOTS:
 protected:
     void closeEvent(QCloseEvent *event) override;
     void changeEvent(QEvent *event) override;
-    /// Tab passes over panels that are behind others.
+    /// Follows setTabRank.
     bool focusNextPrevChild(bool next) override;
 
 private:
     void makeCommands();
     void addWindowCommands();
     void makeShell();
+    void addWorkbenchCommands();
+    void addSetupCommands();
     void connectParts();
     void showWorkbench();
     [[nodiscard]] bool isCastleOpen() const; ///< maybe behind the welcome page
     void followPage();
+    void placeMessages();
     void followPath();
     void showLayoutProblem();
     void followPreferences();
@@ -92,7 +95,7 @@ private:
     QStackedWidget *m_pages = nullptr;
     WelcomePage *m_welcome = nullptr;
     Workbench *m_workbench = nullptr;
-    QToolBar *m_toolBar = nullptr;
+    TopBar *m_topBar = nullptr;
     bool m_mayClose = false; ///< everything that had to be asked was asked
 };
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+class QMenu;
 class QMenuBar;
 
 namespace castello {
@@ -11,8 +12,15 @@ class FileCommands;
 class PanelCommands;
 class Settings;
 
+struct TopBarMenus
+{
+    QMenu *castles;
+    QMenu *exports;
+    QMenu *main; ///< has the menus of the menu bar
+};
+
 /// Fills the menu bar from the registered commands. Everything must outlive the bar.
-void makeMenus(QMenuBar *bar,
+TopBarMenus makeMenus(QMenuBar *bar,
     const ActionRegistry &actions,
     const Settings &settings,
     FileCommands *files,

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/runnotice.h"
 
+#include "app/window/commands/counterparts.h"
+
 #include <QClipboard>
 #include <QGuiApplication>
 
@@ -126,6 +128,9 @@ MessageAction RunNotice::actionFor(const SuggestedCommand &command)
             [=, this] { Q_EMIT panelWanted(isHealth ? u"health"_s : u"events"_s); },
             MessageAction::Then::Stay};
     }
+    if (counterpartOf(command) == u"castle.setup") {
+        return setupAction();
+    }
     return {u"remedy"_s,
         tr("Cop&y the command"),
         [line = command.toString()] { QGuiApplication::clipboard()->setText(line); },
@@ -144,9 +149,17 @@ QList<MessageAction> RunNotice::remediesFor(const Error &error)
         return {};
     }
     return {{u"checkConnection"_s,
-        tr("Check the &connection…"),
-        [this] { Q_EMIT commandWanted(u"castle.connect"_s); },
-        MessageAction::Then::Stay}};
+                tr("Check the &connection…"),
+                [this] { Q_EMIT commandWanted(u"castle.connect"_s); },
+                MessageAction::Then::Stay},
+        setupAction()};
+}
+
+MessageAction RunNotice::setupAction()
+{
+    return {u"showSetup"_s, tr("Open the checklist"), [this] {
+                Q_EMIT commandWanted(u"castle.setup"_s);
+            }};
 }
 
 } // namespace castello

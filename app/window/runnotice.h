@@ -29,6 +29,7 @@ Q_SIGNALS:
     void told(const QString &text, bool hasFailed); ///< of a run
 
 private:
+    [[nodiscard]] MessageAction setupAction();
     void tell(const RunReport &report);
     /// How it ended, in one sentence: the Run panel has every failure.
     [[nodiscard]] static QString headline(const RunReport &report);

@@ -15,7 +15,6 @@
 
 #include <QApplication>
 #include <QDirIterator>
-#include <QDockWidget>
 #include <QElapsedTimer>
 #include <QImageReader>
 #include <QPushButton>
@@ -99,11 +98,13 @@ void makeEveryQmlFile(MainWindow *window)
 void showPanels(MainWindow *window)
 {
     auto *workbench = window->findChild<Workbench *>();
-    for (const auto *dock : workbench->findChildren<QDockWidget *>()) {
-        workbench->reveal(dock->objectName());
+    for (const QString &panel : Workbench::panelIds()) {
+        workbench->reveal(panel);
         letEventsPass();
     }
-    workbench->resetLayout();
+    workbench->setMode(Workbench::Mode::Setup);
+    letEventsPass();
+    workbench->setMode(Workbench::Mode::Design);
 }
 
 /// The questions of a run, as the engine asks them.

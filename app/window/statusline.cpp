@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/statusline.h"
 
+#include "app/widgets/elidedlabel.h"
 #include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
 #include "app/widgets/style/icons.h"
+#include "model/health/rootcauses.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -21,7 +24,7 @@ namespace {
 
 QLabel *makeLabel(const QString &name, QWidget *parent)
 {
-    auto *label = new QLabel(parent);
+    auto *label = new ElidedLabel(parent);
     label->setObjectName(name);
     label->setProperty("role", u"muted"_s);
     label->setTextFormat(Qt::PlainText);
@@ -33,7 +36,7 @@ QLabel *makeLabel(const QString &name, QWidget *parent)
 StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     : QStatusBar(parent)
     , m_workspace(workspace)
-    , m_worldIcon(makeLabel(u"worldStateIcon"_s, this))
+
     , m_world(makeLabel(u"worldState"_s, this))
     , m_plan(makeLabel(u"planState"_s, this))
     , m_health(new QPushButton(this))
@@ -43,18 +46,17 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     setSizeGripEnabled(false);
     setContentsMargins(8, 0, 8, 0);
     m_health->setObjectName(u"healthState"_s);
-    m_health->setProperty("role", u"link"_s);
+    m_health->setProperty("role", u"quiet"_s);
     m_problems->setObjectName(u"problemCount"_s);
-    m_problems->setProperty("role", u"link"_s);
+    m_problems->setProperty("role", u"quiet"_s);
     m_problems->setToolTip(tr("Shows the problems"));
-    addWidget(m_worldIcon);
-    addWidget(m_world);
-    m_plan->setIndent(3 * fontMetrics().averageCharWidth());
-    addWidget(m_plan);
-    addPermanentWidget(m_health);
+    addWidget(m_health);
+    addWidget(m_world, 1);
+    addPermanentWidget(m_plan);
     addPermanentWidget(m_problems);
     connect(m_health, &QPushButton::clicked, this, &StatusLine::healthClicked);
     connect(&workspace->monitor, &CastleMonitor::changed, this, &StatusLine::showHealth);
+    connect(&workspace->monitor, &CastleMonitor::changed, this, &StatusLine::showWorld);
     connect(&workspace->monitor, &CastleMonitor::attentionChanged, this, [this] {
         QAccessibleAnnouncementEvent news(this, m_workspace->monitor.summary());
         QAccessible::updateAccessibility(&news);
@@ -79,27 +81,18 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
 
 void StatusLine::offer(QAction *command)
 {
-    auto *link = new QPushButton(this);
-    link->setObjectName(u"commandsLink"_s);
-    link->setProperty("role", u"link"_s);
-    link->setFocusPolicy(Qt::NoFocus); // it tells the keyboard's way
-    const auto follow = [link, command] {
-        link->setText(u"%1  %2"_s.arg(
-            command->iconText(), command->shortcut().toString(QKeySequence::NativeText)));
-        link->setToolTip(command->toolTip());
-    };
-    follow();
-    connect(command, &QAction::changed, link, follow);
-    connect(link, &QPushButton::clicked, command, &QAction::trigger);
-    insertPermanentWidget(3, link); // behind the three labels
+    QPushButton *button = newButton(u"activityButton"_s, command, u"quiet"_s);
+    button->setIcon(icon(u"chevron-up"_s, IconTint::Muted));
+    addPermanentWidget(button);
 }
 
 void StatusLine::showWorld()
 {
     const auto &view = m_workspace->live.world();
     const QString place = m_workspace->access.place() == Place::Lab ? tr("Lab")
-        : !m_workspace->access.cloud().isEmpty()                    ? m_workspace->access.cloud()
-                                                                    : tr("Providers", "status bar");
+        : !m_workspace->access.cloud().isEmpty()
+        ? m_workspace->access.cloud()
+        : targetName(m_workspace->access.castle(), Place::Providers);
     QString state = tr("not checked yet");
     int total = 0;
     int ready = 0;
@@ -142,11 +135,9 @@ void StatusLine::showWorld()
         state = tr("resetting…");
         break;
     }
-    m_world->setText(tr("%1: %2", "place: how it stands").arg(place, state));
-    const bool isReady = total > 0 && ready == total;
-    m_worldIcon->setPixmap(
-        icon(isReady ? u"dot"_s : u"ring"_s, isReady ? IconTint::Ok : IconTint::Muted)
-            .pixmap(QSize(12, 12), devicePixelRatioF()));
+    const HealthModel &health = *m_workspace->monitor.health();
+    const QStringList machines {tr("%1: %2", "place: how it stands").arg(place, state)};
+    m_world->setText((machines + healthPhrases(health.items(), health.now())).join(u"  ·  "));
 }
 
 void StatusLine::showPlan()

@@ -20,7 +20,7 @@ public:
     /// `workspace` must outlive it.
     explicit StatusLine(Workspace *workspace, QWidget *parent = nullptr);
 
-    /// Shows this command with its shortcut, for whoever does not know it yet.
+    /// Adds a button for the command at the right end.
     void offer(QAction *command);
 
 Q_SIGNALS:
@@ -34,7 +34,7 @@ private:
     void showHealth();
 
     Workspace *m_workspace;
-    QLabel *m_worldIcon;
+
     QLabel *m_world;
     QLabel *m_plan;
     QPushButton *m_health;

@@ -3,86 +3,108 @@
 #pragma once
 
 #include "app/window/actionregistry.h"
-#include "app/window/lazypanels.h"
+#include "app/window/panellayout.h"
 #include "app/workspace.h"
+#include "backends/opening/setup/setupchecks.h"
 
-#include <QMainWindow>
+#include <QMap>
+#include <QWidget>
 
-class QDockWidget;
+#include <functional>
+
+class QAction;
+class QPushButton;
+class QSplitter;
+class QStackedWidget;
 
 namespace castello {
 
 class CanvasView;
-class DockFolding;
-class OutlinePanel;
-class PalettePanel;
-class PreviewPanel;
-class ProblemsPanel;
+class LazyPanel;
+class PanelTabs;
+class SetupStatus;
 
-/// The canvas with the panels in docks around it: what the window shows while a castle is open.
-class Workbench : public QMainWindow
+/// Everything between the top bar and the status bar. The mode decides which panels surround the
+/// canvas, or replace it. workbenchpanels.cpp creates and connects the panels.
+class Workbench : public QWidget
 {
     Q_OBJECT
 public:
-    /// Both must outlive it. Registers `view.<panel>` for every panel.
+    enum class Mode { Design, Code, Operate, Setup };
+    Q_ENUM(Mode)
+
+    /// Both must outlive it.
     Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *parent = nullptr);
 
     [[nodiscard]] CanvasView *canvas() const { return m_canvas; }
-    /// Brings a panel to the front, and unfolds it; `id` as its object name: `problems`, `run`.
-    void reveal(const QString &id);
-    /// The same, and the keyboard goes there. The canvas is a panel here: `canvas`.
-    void goTo(const QString &id);
-    /// What the keyboard can go to now: the canvas and every panel that is in sight.
-    [[nodiscard]] QList<QWidget *> areas() const;
-    /// The ids of all panels, in the order of the menu.
-    [[nodiscard]] QStringList panelIds() const { return m_panelIds; }
-    /// Every panel back where it was at first.
-    void resetLayout();
-    [[nodiscard]] QByteArray saveLayout() const;
-    /// An arrangement of before; one that is not ours changes nothing.
-    void restoreLayout(const QByteArray &layout);
-    /// Whether every panel has been made: see LazyPanels.
-    [[nodiscard]] bool isComplete() const { return m_panels->isDone(); }
+    [[nodiscard]] SetupStatus *setupStatus() const { return m_setup; }
+    /// The part in the middle, over which messages float.
+    [[nodiscard]] QWidget *center() const;
+    [[nodiscard]] Mode mode() const { return m_mode; }
+    void setMode(Mode mode);
 
-protected:
-    void showEvent(QShowEvent *event) override;
-    /// Escape, where nobody else wants it, leads back to the canvas.
-    void keyPressEvent(QKeyEvent *event) override;
-    /// From a panel that floats too: its keys do not come here by themselves.
-    bool eventFilter(QObject *watched, QEvent *event) override;
+    /// The IDs of the panels, which are their object names, in the order of their shortcuts.
+    [[nodiscard]] static QStringList panelIds();
+    [[nodiscard]] QString titleOf(const QString &id) const;
+    [[nodiscard]] bool isShown(const QString &id) const;
+    /// Shows a panel or the `canvas`, in a mode that has it.
+    void reveal(const QString &id);
+    /// The same, and the keyboard goes there.
+    void goTo(const QString &id);
+    void conceal(const QString &id);
+    /// Opens or closes the panel with Problems, Plan, Run and History.
+    void toggleActivity();
+    /// The parts that are shown, for F6.
+    [[nodiscard]] QList<QWidget *> areas() const;
+
+    [[nodiscard]] PanelLayout panelLayout() const;
+    void setPanelLayout(const PanelLayout &layout);
+    /// Whether the visible panels exist. They are created after the canvas's first frame.
+    [[nodiscard]] bool isSettled() const { return m_isSettled; }
 
 Q_SIGNALS:
-    void connectWanted(); ///< to the provider that a problem is about
+    void arranged(); ///< the mode or the visible panels may have changed
+    void settled(); ///< once
+    void fixWanted(castello::SetupFix fix, const QString &argument);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+    /// Escape, where nobody else wants it, leads back to the canvas.
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void addPanels(Workspace *workspace);
-    void connectPalette(PalettePanel *palette);
-    void connectOutline(OutlinePanel *outline);
-    /// What can be done with the monitor's subject, whether or not just now.
-    [[nodiscard]] QList<QAction *> subjectCommands() const;
-    void connectPreview(PreviewPanel *preview);
-    void leadToInspector();
-    void addFolding();
-    void leadToProblems(const Workspace &workspace);
-    void arrange();
-    void arrangeLiving();
-    [[nodiscard]] bool restore(const QByteArray &layout);
-    void shareSpace();
-    QDockWidget *addPanel(const QString &id, const QString &title, LazyPanels::Maker maker);
-    [[nodiscard]] QDockWidget *dock(const QString &id) const;
-    /// Makes all panels now if it is not there yet.
-    template <typename Panel>
-    [[nodiscard]] Panel *panel(const QString &id);
+    LazyPanel *addPanel(const QString &id,
+        const QString &title,
+        const std::function<QWidget *()> &make,
+        PanelTabs *tabs = nullptr);
+    void addDesignPanels();
+    void addPages();
+    void addOperatePanels();
+    void addActivityPanels();
+    [[nodiscard]] QList<QAction *> commands(const QStringList &ids) const;
 
-    ActionRegistry *m_actions;
+    void assemble();
+    void settle();
+    void arrange();
+    void shareSpace();
+
     Workspace *m_workspace;
+    ActionRegistry *m_actions;
+    SetupStatus *m_setup;
     CanvasView *m_canvas;
-    LazyPanels *m_panels;
-    DockFolding *m_folding;
-    QStringList m_panelIds;
-    bool m_wasOpened = false; ///< a panel at the bottom was asked for before the space was shared
-    QByteArray m_layout; ///< to restore once there is room for it
-    enum class Placement { None, Ours, Restored } m_placed = Placement::None;
+    QStackedWidget *m_pages;
+    PanelTabs *m_sidebar;
+    PanelTabs *m_monitors; ///< below the canvas in Operate
+    PanelTabs *m_activity;
+    QPushButton *m_maximise;
+    QSplitter *m_columns;
+    QSplitter *m_rows;
+    QMap<QString, LazyPanel *> m_panels;
+    PanelLayout m_layout;
+    Mode m_mode = Mode::Design;
+    bool m_hasActivity = false;
+    bool m_hasMonitors = true;
+    bool m_isSettled = false;
 };
 
 } // namespace castello

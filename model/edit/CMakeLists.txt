@@ -7,6 +7,7 @@ target_sources(castello_model PRIVATE
     components.cpp
     connecting.cpp
     counting.cpp
+    discard.cpp
     freeplaces.cpp
     itempath.cpp
     links.cpp

@@ -261,6 +261,11 @@ Result<Addition> addFromPalette(const Castle &castle, PaletteKind kind, const QS
     return additionOf(castle, after, added);
 }
 
+QString obstacleToAdding(Castle castle, PaletteKind kind)
+{
+    return add(castle, kind, {}).error_or(Error()).message;
+}
+
 Result<DocumentChange> addSmallCluster(const Castle &castle)
 {
     Castle after = castle;

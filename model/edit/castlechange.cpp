@@ -15,8 +15,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// Every path at which there is a value or something around one. Asked for often: the palette tries
-/// all its tiles on the castle after every edit.
+/// Every path at which there is a value or something around one.
 using Paths = QSet<QStringList>;
 
 Paths pathsOf(const QList<Leaf> &leaves)

@@ -138,14 +138,33 @@ AddedService addApp(Castle &castle)
     return {GestureText::tr("Add application %1").arg(name), appPath(name)};
 }
 
-/// One that runs as it is, to be overwritten.
-AddedService addChart(Castle &castle)
+/// Its image name is an example; an empty web server runs until the first image is published.
+AddedService addBlog(Castle &castle)
 {
     (void)addFlux(castle);
-    const QString name = freeName(u"chart"_s, castle.charts.keys());
-    castle.charts.insert(
-        name, {u"https://stefanprodan.github.io/podinfo"_s, u"6.9.2"_s, u"podinfo"_s});
+    const QString name = freeName(u"blog"_s, castle.apps.keys());
+    const QString host = castle.components.traefik ? name + u".example.org"_s : QString();
+    castle.apps.insert(
+        name, App {.image = u"ghcr.io/you/"_s + name, .host = host, .follow = u"main"_s});
+    return {GestureText::tr("Add application %1").arg(name), appPath(name)};
+}
+
+AddedService addChart(Castle &castle, const QString &usualName, const HelmChart &chart)
+{
+    (void)addFlux(castle);
+    const QString name = freeName(usualName, castle.charts.keys());
+    castle.charts.insert(name, chart);
     return {GestureText::tr("Add chart %1").arg(name), chartPath(name)};
+}
+
+/// These charts need no values, and install cluster-wide objects, so a cluster can have each once.
+Result<AddedService> addCatalogueChart(Castle &castle, const HelmChart &chart)
+{
+    if (castle.charts.contains(chart.chart)
+        || std::ranges::contains(castle.charts, chart.chart, &HelmChart::chart)) {
+        return isThere();
+    }
+    return addChart(castle, chart.chart, chart);
 }
 
 /// A component that needs nothing said.
@@ -230,7 +249,21 @@ Result<AddedService> addService(Castle &castle, PaletteKind kind, const QString 
     case PaletteKind::App:
         return addApp(castle);
     case PaletteKind::Chart:
-        return addChart(castle);
+        // one that runs as it is, to be overwritten
+        return addChart(castle,
+            u"chart"_s,
+            {u"https://stefanprodan.github.io/podinfo"_s, u"6.9.2"_s, u"podinfo"_s});
+    case PaletteKind::Blog:
+        return addBlog(castle);
+    case PaletteKind::CloudNativePg:
+        return addCatalogueChart(castle,
+            {u"https://cloudnative-pg.github.io/charts"_s, u"0.29.0"_s, u"cloudnative-pg"_s});
+    case PaletteKind::Headlamp:
+        return addCatalogueChart(
+            castle, {u"https://kubernetes-sigs.github.io/headlamp"_s, u"0.43.0"_s, u"headlamp"_s});
+    case PaletteKind::Reloader:
+        return addCatalogueChart(
+            castle, {u"https://stakater.github.io/stakater-charts"_s, u"2.2.16"_s, u"reloader"_s});
     case PaletteKind::Gateway:
         return addGateway(castle, target);
     case PaletteKind::Metrics:

@@ -33,6 +33,10 @@ enum class PaletteKind {
     Alerts,
     Backups,
     Cloud,
+    Blog,
+    CloudNativePg,
+    Headlamp,
+    Reloader,
     Note, ///< this and the next are part of the drawing only, and change no castle
     Frame,
 };
@@ -52,6 +56,9 @@ struct Addition
 /// one, and it is there), InvalidInput (does not go there).
 [[nodiscard]] Result<Addition> addFromPalette(
     const Castle &castle, PaletteKind kind, const QString &target = {});
+
+/// The message of its error on the background; empty if it succeeds. This is much faster.
+[[nodiscard]] QString obstacleToAdding(Castle castle, PaletteKind kind);
 
 /// One host and one network with three control planes and two workers. Errors: as addFromPalette.
 [[nodiscard]] Result<DocumentChange> addSmallCluster(const Castle &castle);

@@ -90,6 +90,8 @@ Item {
         PendingChip {
             summary: root.canvas.pendingSummary
             widest: parent.width
+
+            onDiscardWanted: root.canvas.discardWanted()
         }
 
         AttentionChip {

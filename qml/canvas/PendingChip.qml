@@ -12,12 +12,14 @@ Chip {
     required property string summary
     required property real widest
 
+    signal discardWanted
+
     border.color: Theme.pending
     height: 32
     objectName: "pendingEdits"
     radius: height / 2
     visible: summary !== ""
-    width: Math.min(widest, label.implicitWidth + 28)
+    width: Math.min(widest, label.implicitWidth + discard.width + 32)
 
     Accessible.role: Accessible.StaticText
     Accessible.name: label.text
@@ -25,10 +27,24 @@ Chip {
     CanvasTitle {
         id: label
 
-        anchors.centerIn: parent
+        anchors.verticalCenter: parent.verticalCenter
         color: Theme.pending
         font.pixelSize: Theme.smallTextSize
         text: qsTr("Not deployed yet:  %1").arg(root.summary)
-        width: root.width - 26
+        width: root.width - discard.width - 30
+        x: 14
+    }
+
+    TextButton {
+        id: discard
+
+        anchors.right: parent.right
+        anchors.rightMargin: 10
+        anchors.verticalCenter: parent.verticalCenter
+        objectName: "discardEdit"
+        text: qsTr("Discard…")
+        tip: qsTr("Discard an edit that is not deployed")
+
+        onClicked: root.discardWanted()
     }
 }

@@ -53,7 +53,7 @@ class RealWindow(unittest.TestCase):
         screen.drag(screen.find("Workers", "push button"), screen.find("Host pve", "list item"))
         screen.find("Worker worker-3", "list item")
         screen.focus("Castello")
-        screen.press("alt+1", "Tab", "Return")  # by keys: the tile after the last one, the network
+        screen.press("alt+1", "Down", "Down", "Return")  # by keys: from the last tile, past the cloud, to the network
         screen.find("Network lan", "list item")
 
     def test_3_the_network_took_the_machines(self):
@@ -64,21 +64,22 @@ class RealWindow(unittest.TestCase):
                 thing["name"] == machine and "connected to lan" in thing["description"] for thing in seen))
 
     def test_4_mends_what_is_missing(self):
-        self.screen.click("Validate")
+        self.screen.press("F7")
         self.screen.click("Fix all")
         self.screen.find("No problems: this castle can be planned and deployed.", "label")
 
     def test_5_previews_a_machine(self):
         self.screen.click("Bring all into view")  # the Problems panel has covered the workers
         self.screen.click("Worker worker-2", "list item")
-        self.screen.find("worker-2.yaml", "page tab")
+        self.screen.click("YAML", "page tab")
+        self.screen.find("worker-2.yaml", "label")
 
     def test_6_plans(self):
-        self.screen.click("Plan")
+        self.screen.press("F8")
         self.screen.find("6 to create", "label")
 
     def test_7_deploys(self):
-        self.screen.click("Deploy")
+        self.screen.click("Deploy…")
         self.screen.click("Deploy", where="dialog “Deploy castle?")
         self.wait_for_end("castle is deployed: all 6 machines")
         self.wait_for_machines(6)
@@ -93,6 +94,8 @@ class RealWindow(unittest.TestCase):
         self.wait_for_machines(7)
 
     def test_9_destroys(self):
+        self.screen.focus("castle.* Castello")
+        self.screen.press("ctrl+4")
         self.screen.click("Destroy…")
         self.screen.click("Destroy", where="dialog “Destroy castle?")
         self.wait_for_end("castle is destroyed")

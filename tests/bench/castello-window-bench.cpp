@@ -70,6 +70,8 @@ int main(int argc, char **argv)
     print(
         u"window-first-frame-against-empty"_s, castle.firstFrame / empty.firstFrame, u"ratio"_s, 3);
     print(u"window-all-panels"_s, castle.complete, u"ms"_s, {});
+    print(
+        u"window-all-panels-against-empty"_s, castle.complete / empty.firstFrame, u"ratio"_s, 3.5);
     print(u"window-memory"_s, castle.resident / 1024, u"MiB"_s, {});
     print(u"window-memory-against-empty"_s, castle.resident / empty.resident, u"ratio"_s, 3);
     const double busy = probe(sample, kIdleSeconds).value("idleCpuMicroseconds"_L1).toDouble(-1);

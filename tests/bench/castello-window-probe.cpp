@@ -6,8 +6,8 @@
 // argument says (seconds).
 #include "app/startup.h"
 #include "app/widgets/style/appstyle.h"
-#include "app/window/lazypanels.h"
 #include "app/window/mainwindow.h"
+#include "app/window/workbench.h"
 #include "tests/bench/measurement.h"
 
 #include <QApplication>
@@ -86,7 +86,7 @@ int main(int argc, char **argv)
     };
     const auto whenDrawn = [&result, sinceStart, measureIdle] {
         result.insert(u"firstFrameMs"_s, sinceStart());
-        // What follows the first frame (docks, previews) is start-up, not idling.
+        // What follows the first frame (panels, previews) is start-up, not idling.
         QTimer::singleShot(std::chrono::seconds(3), qApp, measureIdle);
     };
     QObject::connect(quick->quickWindow(),
@@ -94,9 +94,9 @@ int main(int argc, char **argv)
         &application,
         whenDrawn,
         Qt::ConnectionType(Qt::DirectConnection | Qt::SingleShotConnection));
-    if (const auto *panels = window->findChild<castello::LazyPanels *>()) {
+    if (const auto *panels = window->findChild<castello::Workbench *>()) {
         QObject::connect(
-            panels, &castello::LazyPanels::settled, &application, [&result, sinceStart] {
+            panels, &castello::Workbench::settled, &application, [&result, sinceStart] {
                 result.insert(u"completeMs"_s, sinceStart());
             });
     }

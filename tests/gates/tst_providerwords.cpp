@@ -23,7 +23,7 @@ struct Exception
 constexpr auto kExceptions = std::to_array<Exception>({
     {"model/providers/settings.h", 3, "the list of providers"},
     {"backends/opening/openprovider.cpp", 1, "the same, for connecting"},
-    {"app/providers/providerui.cpp", 2, "the same, for the window"},
+    {"app/providers/providerui.cpp", 3, "the same, for the window"},
     {"model/plan/planjson.cpp", 3, "saved plans have the id of a VM as `vmid`"},
     {"app/cli/showstatus.cpp", 2, "so has `status --json`"},
     {"app/window/commands/canvascommands.cpp", 1, "settings hold shortcuts by this id"},

@@ -9,7 +9,6 @@
 #include "tests/support/panels.h"
 #include "tests/support/places.h"
 
-#include <QDockWidget>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -75,8 +74,8 @@ void TestReleasedWindow::theWindowLooksAsItDid()
     QVERIFY(test::waitForPanels(&window));
     QCOMPARE(window.actionRegistry()->action(u"run.deploy"_s)->shortcut(),
         QKeySequence(u"Ctrl+Alt+D"_s));
-    const auto *closed = window.findChild<QDockWidget *>(u"palette"_s);
-    const auto *open = window.findChild<QDockWidget *>(u"inspector"_s);
+    const auto *closed = window.findChild<QWidget *>(u"palette"_s);
+    const auto *open = window.findChild<QWidget *>(u"inspector"_s);
     QVERIFY(closed && closed->isHidden());
     QVERIFY(open && !open->isHidden());
 }

@@ -17,4 +17,6 @@ target_sources(castello_window PRIVATE
     inspectorform.cpp
     inspectorpanel.cpp
     nowbox.cpp
+    yamlblockdialog.cpp
+    yamltab.cpp
 )

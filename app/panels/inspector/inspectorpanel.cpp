@@ -8,10 +8,20 @@
 #include "app/panels/inspector/helpbox.h"
 #include "app/panels/inspector/inspectoredits.h"
 #include "app/panels/inspector/nowbox.h"
+#include "app/panels/inspector/yamlblockdialog.h"
+#include "app/panels/inspector/yamltab.h"
+#include "app/panels/living/eventspanel.h"
+#include "app/panels/living/logspanel.h"
+#include "app/panels/preview/previewsource.h"
 #include "app/panels/problems/quickfix.h"
+#include "app/panels/review/deployoutlook.h"
 #include "app/panels/shippedschema.h"
 #include "app/providers/providerpage.h"
 #include "app/widgets/focus.h"
+#include "app/widgets/itemmarks.h"
+#include "app/widgets/lazypanel.h"
+#include "app/widgets/paneltabs.h"
+#include "app/widgets/parts.h"
 #include "app/widgets/style/icons.h"
 #include "backends/engine/upkeep/publishedversions.h"
 #include "qml/theme/theme.h"
@@ -32,7 +42,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kNarrow = 270; ///< below this width labels stand above their fields
+constexpr int kNarrow = 480; ///< below this width labels stand above their fields
 constexpr int kLow = 380; ///< below this height the form gets the room of the help
 
 } // namespace
@@ -61,7 +71,7 @@ InspectorPanel::InspectorPanel(Workspace *workspace, QWidget *parent)
             showFacts();
         }
     });
-    connect(Theme::instance(), &Theme::changed, this, &InspectorPanel::showHeader);
+
     refresh();
 }
 
@@ -80,6 +90,7 @@ QSize InspectorPanel::sizeHint() const
 
 void InspectorPanel::editName()
 {
+    m_tabs->setCurrent(m_settings);
     const auto row = std::ranges::find_if(m_rows, [](const FieldRow *candidate) {
         return candidate->field().use == FormField::Use::Name
             || candidate->field().id == u"hostname";
@@ -95,6 +106,7 @@ void InspectorPanel::editName()
 
 void InspectorPanel::editFirst()
 {
+    m_tabs->setCurrent(m_settings);
     if (!m_rows.isEmpty()) { // else Remove would get the keyboard, and the next Enter
         m_rows.first()->input()->setFocus(Qt::TabFocusReason);
     }
@@ -137,19 +149,12 @@ void InspectorPanel::showAdvanced()
 
 void InspectorPanel::makeFrame()
 {
-    m_icon = new QLabel(this);
-    m_title = new QLabel(this);
+    m_icon = new IconView(36);
+    m_title = newParagraph({}, u"heading"_s);
     m_title->setObjectName(u"inspectorTitle"_s);
-    m_title->setProperty("role", u"title"_s);
-    m_title->setWordWrap(true);
-    m_kind = new QLabel(this);
-    m_kind->setProperty("role", u"note"_s);
-    auto *header = new QHBoxLayout;
-    header->setContentsMargins(12, 4, 12, 8);
-    header->setSpacing(Theme::instance()->gap());
-    header->addWidget(m_icon);
-    header->addWidget(m_title, 1);
-    header->addWidget(m_kind);
+    m_kind = newParagraph({}, u"muted"_s);
+    QBoxLayout *header
+        = newRow({m_icon, {newColumn({m_title, m_kind}, 0), 1}}, 12, {16, 14, 16, 6});
     m_notice = new QLabel(this);
     m_notice->setObjectName(u"inspectorNotice"_s);
     m_notice->setProperty("role", u"muted"_s);
@@ -157,24 +162,25 @@ void InspectorPanel::makeFrame()
     m_notice->setContentsMargins(12, 0, 12, 8);
 
     auto *content = new QWidget;
-    // As wide as the dock, whatever is in it: a long word is cut short then, not every field.
+    // As wide as the panel, whatever is in it: a long word is cut short then, not every field.
     content->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(12, 0, 12, 12);
+    column->setContentsMargins(16, 8, 16, 12);
     column->setSpacing(Theme::instance()->wideGap());
     m_findingBox = new FindingBox(content);
     m_formBox = new QWidget(content);
     auto *form = new QVBoxLayout(m_formBox);
     form->setContentsMargins(0, 0, 0, 0);
     form->setSpacing(Theme::instance()->gap());
-    m_now = new NowBox(content);
+
     m_advanced = makeAdvanced(content);
-    auto *settings = new QLabel(tr("Settings"), content);
-    settings->setProperty("role", u"part"_s);
-    for (QWidget *box :
-        std::initializer_list<QWidget *> {m_findingBox, m_now, settings, m_formBox}) {
-        column->addWidget(box);
-    }
+    m_editYaml = newButton(u"editYamlBlock"_s, QString());
+    connect(m_editYaml, &QPushButton::clicked, this, [this] {
+        openYamlBlock(&m_workspace->session, m_workspace->selection.current(), this);
+    });
+    column->addWidget(m_findingBox);
+    column->addWidget(m_formBox);
+    column->addWidget(m_editYaml, 0, Qt::AlignLeft);
     column->addWidget(m_fold, 0, Qt::AlignLeft);
     column->addWidget(m_advanced);
 
@@ -208,23 +214,37 @@ void InspectorPanel::makeFrame()
         applyQuickFix(m_workspace, fix, this);
     });
 
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
-    m_scroll->setWidget(content);
+    m_scroll = newScrollArea(content);
+    m_scroll->setObjectName(u"inspectorForm"_s);
     m_help = new HelpBox(this);
-    auto *helpFrame = new QVBoxLayout;
-    helpFrame->setContentsMargins(12, 4, 12, 12);
-    helpFrame->addWidget(m_help);
-    auto *all = new QVBoxLayout(this);
-    all->setContentsMargins(0, 0, 0, 0);
-    all->setSpacing(0);
-    all->addLayout(header);
-    all->addWidget(m_notice);
-    all->addWidget(m_scroll, 1);
-    all->addLayout(helpFrame);
+    m_settings = newFrame({}, newColumn({{m_scroll, 1}, newRow({m_help}, 0, {12, 4, 12, 8})}, 0));
+    m_tabs = new PanelTabs(u"inspectorPages"_s, tr("Inspector"));
+    setLayout(newColumn({header, m_notice, {m_tabs, 1}, new DeployOutlook(m_workspace)}, 0));
+    addTabs();
+}
+
+void InspectorPanel::addTabs()
+{
+    const auto addLazy
+        = [this](const QString &name, const QString &title, const LazyPanel::Maker &maker) {
+              m_tabs->add(new LazyPanel(name, title, maker), title);
+          };
+    auto *source = new PreviewSource(m_workspace, this);
+    source->trackEdits();
+    m_now = new NowBox;
+    m_tabs->add(m_settings, tr("Settings"));
+    addLazy(u"itemYaml"_s, u"YAML"_s, [this, source] {
+        auto *tab = new YamlTab(source, &m_workspace->selection);
+        connect(tab, &YamlTab::codeWanted, this, &InspectorPanel::codeWanted);
+        return tab;
+    });
+    m_tabs->add(newScrollArea(m_now), tr("Live"));
+    addLazy(u"itemLogs"_s, tr("Logs"), [this] {
+        return (new LogsPanel(m_workspace))->narrowedToSelection();
+    });
+    addLazy(u"itemEvents"_s, tr("Events"), [this] {
+        return (new EventsPanel(m_workspace))->narrowedToSelection();
+    });
 }
 
 void InspectorPanel::refresh()
@@ -239,7 +259,7 @@ void InspectorPanel::refresh()
     }
     showHeader();
     m_notice->setVisible(!session.document().value());
-    m_notice->setText(tr("The text of the castle cannot be read now. Correct it in the text view, "
+    m_notice->setText(tr("The text of the castle cannot be read now. Correct it in Code, "
                          "then edit here again."));
     for (FieldRow *row : std::as_const(m_rows)) {
         row->showValue(session.document().value());
@@ -262,7 +282,7 @@ void InspectorPanel::orderTab()
     chainTab(m_scroll,
         parts
             + QList<QWidget *> {
-                m_now, m_formBox, m_fold, m_advancedBox, m_open, m_duplicate, m_remove});
+                m_formBox, m_editYaml, m_fold, m_advancedBox, m_open, m_duplicate, m_remove});
 }
 
 /// Rebuilds the rows and gives the focus back to the field of the same name.
@@ -282,7 +302,7 @@ void InspectorPanel::buildForm()
         addSection(section);
     }
     shapeRows();
-    m_help->explain(m_form.kind, m_form.description);
+    m_help->hide(); // until a field has the keyboard
     const auto again = std::ranges::find_if(m_rows, [&](const FieldRow *row) {
         return !focused.isEmpty() && row->input()->objectName() == focused;
     });
@@ -303,13 +323,17 @@ void InspectorPanel::addSection(const FormSection &section)
     for (const FormField &field : section.fields) {
         auto *row = new FieldRow(field, box);
         layout->addWidget(row);
-        row->setVisible(true); // else a turn of the event loop later, without the focus
+        if (box->isVisible()) { // showing also applies the style, which hidden rows do not need yet
+            row->setVisible(true); // else a turn of the event loop later, without the focus
+        }
         m_rows.append(row);
         connect(
             row, &FieldRow::committed, this, [this, row](const QString &text) { edit(row, text); });
         connect(row, &FieldRow::resetRequested, this, [this, row] { reset(row); });
         connect(row, &FieldRow::focused, this, [this, row] {
             m_help->explain(row->field().target.field);
+            m_help->setVisible(height() >= kLow);
+            m_settings->layout()->activate();
             m_scroll->ensureWidgetVisible(row, 0, Theme::instance()->gap());
         });
     }
@@ -317,9 +341,11 @@ void InspectorPanel::addSection(const FormSection &section)
 
 void InspectorPanel::showHeader()
 {
-    m_icon->setPixmap(icon(m_form.icon, IconTint::Accent).pixmap(18));
+    m_icon->setIcon(itemTile(m_form.icon));
+    m_title->setToolTip(m_form.description);
     m_title->setText(m_form.title);
     m_kind->setText(m_form.kind == m_form.title ? QString() : m_form.kind);
+    m_kind->setHidden(m_kind->text().isEmpty());
 }
 
 /// Those of the item and of what is inside it that cannot be selected; the castle's own are those
@@ -376,6 +402,9 @@ void InspectorPanel::showActions()
                             : page.error().message);
     m_duplicate->setVisible(paths.size() == 1 && canBeMany);
     m_remove->setVisible(!paths.isEmpty());
+    m_editYaml->setText(yamlBlockCommand(paths.value(0)));
+    m_editYaml->setVisible(paths.size() <= 1 && !m_editYaml->text().isEmpty());
+    m_editYaml->setEnabled(canAct);
     m_duplicate->setEnabled(canAct);
     m_remove->setEnabled(canAct);
     m_remove->setToolTip(tr("Takes %1 out of the castle; can be undone").arg(m_form.title));
@@ -416,7 +445,6 @@ void InspectorPanel::shapeRows()
 void InspectorPanel::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    m_help->setVisible(height() >= kLow);
     shapeRows();
 }
 

@@ -18,10 +18,11 @@ class FactBox;
 class FieldRow;
 class FindingBox;
 class HelpBox;
+class IconView;
 class NowBox;
+class PanelTabs;
 
-/// The selected item: its problems, then how it is now, its settings, and folded away the advanced
-/// ones.
+/// The selected item, in the tabs Settings, YAML, Live, Logs and Events.
 class InspectorPanel : public QWidget
 {
     Q_OBJECT
@@ -39,11 +40,15 @@ public:
     /// Asked for what can be done with the monitor's subject.
     void setCommands(std::function<QList<QAction *>()> commands);
 
+Q_SIGNALS:
+    void codeWanted();
+
 protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
     void makeFrame();
+    void addTabs();
     void refresh();
     void buildForm();
     void addSection(const FormSection &section);
@@ -64,7 +69,10 @@ private:
     InspectorForm m_form;
     QList<FieldRow *> m_rows;
 
-    QLabel *m_icon = nullptr;
+    IconView *m_icon = nullptr;
+    PanelTabs *m_tabs = nullptr;
+    QWidget *m_settings = nullptr;
+    QPushButton *m_editYaml = nullptr;
     QLabel *m_title = nullptr;
     QLabel *m_kind = nullptr;
     QLabel *m_notice = nullptr;

@@ -3,6 +3,7 @@
 #include "app/panels/inspector/nowbox.h"
 
 #include "app/panels/inspector/factbox.h"
+#include "app/widgets/parts.h"
 #include "qml/theme/theme.h"
 
 #include <QAction>
@@ -18,23 +19,26 @@ NowBox::NowBox(QWidget *parent)
     : QWidget(parent)
     , m_buttons(new QGridLayout)
     , m_facts(new FactBox(this))
+    , m_empty(newParagraph(
+          tr("There is no live data for this selection. Deploy the castle, and select one item."),
+          u"muted"_s))
 {
     setObjectName(u"inspectorNow"_s);
-    auto *title = new QLabel(tr("Now"), this);
-    title->setProperty("role", u"part"_s);
+
     m_buttons->setSpacing(Theme::instance()->smallGap());
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
+    column->setContentsMargins(16, 12, 16, 12);
     column->setSpacing(Theme::instance()->gap());
-    column->addWidget(title);
+    column->addWidget(m_empty);
     column->addLayout(m_buttons); // above the facts, which come and go
     column->addWidget(m_facts);
+    column->addStretch(1);
 }
 
 void NowBox::tell(const QList<InspectorFact> &facts, const QList<QAction *> &commands)
 {
     m_facts->setFacts(facts);
-    setVisible(!facts.isEmpty() || !commands.isEmpty());
+    m_empty->setVisible(facts.isEmpty() && commands.isEmpty());
     if (std::exchange(m_commands, commands) == commands) {
         return;
     }

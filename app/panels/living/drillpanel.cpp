@@ -21,7 +21,7 @@ QString drillObstacle(const Workspace &workspace)
 {
     if (workspace.access.place() != Place::Lab) {
         return DrillPanel::tr(
-            "Drills run in the lab only: choose it as the provider, and deploy there.");
+            "Drills run in the lab only: choose it as the target, and deploy there.");
     }
     return workspace.access.castle().replica ? DrillPanel::tr("The lab plays no drills in a cloud.")
                                              : QString();
@@ -52,7 +52,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     auto *table = new LivingTable(u"drillTable"_s,
         tr("What is up during the drill"),
         m_model,
-        {u"Longhorn replicas MM"_s, u"0 of 3, no quorum"_s, QString()});
+        {u"Longhorn replicas MMMM"_s, u"0 of 3, no quorum"_s, QString()});
     table->setItemDelegateForColumn(DrillModel::CourseColumn, new CourseDelegate(m_model));
     table->setPlaceholder(tr("Quorum, replicas and applications are shown here."));
     table->setFocusPolicy(Qt::NoFocus); // until it has rows: the keyboard begins at the choice

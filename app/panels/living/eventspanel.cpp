@@ -75,4 +75,12 @@ void EventsPanel::showChosen()
     }
 }
 
+LivingPanel *EventsPanel::narrowedToSelection()
+{
+    m_table->hideColumn(EventsModel::SubjectColumn); // the details of a row have both
+    m_table->hideColumn(EventsModel::ReasonColumn);
+    m_details->setFixedHeight(fontMetrics().height() * 9);
+    return LivingPanel::narrowedToSelection();
+}
+
 } // namespace castello

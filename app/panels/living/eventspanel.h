@@ -18,6 +18,8 @@ public:
     explicit EventsPanel(Workspace *workspace, QWidget *parent = nullptr);
     ~EventsPanel() override;
 
+    LivingPanel *narrowedToSelection() override;
+
 private:
     void filter();
     void showChosen();

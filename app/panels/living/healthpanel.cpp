@@ -2,14 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/living/healthpanel.h"
 
+#include "app/panels/living/backupcard.h"
 #include "app/panels/living/livingtable.h"
-#include "app/widgets/elidedlabel.h"
+#include "app/panels/living/rootcauseview.h"
+#include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
+#include "app/widgets/segments.h"
 #include "app/workspace.h"
 
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QSplitter>
+#include <QStackedLayout>
 
 namespace castello {
 
@@ -21,7 +26,8 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
              "wrong and what to do."),
           parent)
     , m_workspace(workspace)
-    , m_summary(new ElidedLabel)
+    , m_causes(new RootCauseView(&workspace->monitor))
+    , m_foot(newColumn({}, 0, {16, 8, 16, 12}))
     , m_search(makeSearch(u"healthFilter"_s, tr("Filter the health list")))
     , m_actions(new QPushButton(tr("Actions")))
     , m_menu(new QMenu(this))
@@ -31,10 +37,7 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
           {QString(), u"Deployment"_s, toText(HealthState::Progressing), u"00 h 00 min"_s}))
     , m_details(new RowDetails(u"healthDetails"_s, tr("Cause, consequence and remedy")))
 {
-    m_summary->setObjectName(u"healthSummary"_s);
-    m_summary->setTextFormat(Qt::PlainText);
-    m_summary->setProperty("role", u"title"_s);
-    m_search->setMaximumWidth(130);
+
     m_actions->setObjectName(u"healthActions"_s);
     m_actions->setMenu(m_menu);
     m_menu->setToolTipsVisible(true);
@@ -43,11 +46,25 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
     });
     m_table->setPlaceholder(tr("Nothing matches the filter."));
     m_table->setContextMenuPolicy(Qt::CustomContextMenu);
-    auto *halves = new QSplitter;
+    auto *halves = new QSplitter(Qt::Vertical);
     halves->addWidget(m_table);
     halves->addWidget(m_details);
     halves->setSizes({6300, 3700});
-    fill({m_summary, m_search, m_actions}, {halves});
+    auto *pages = new QStackedLayout;
+    QFrame *content = newFrame({}, pages);
+    pages->addWidget(m_causes);
+    pages->addWidget(newFrame(
+        {}, newColumn({newRow({{m_search, 1}, m_actions}, 8, {16, 4, 16, 0}), {halves, 1}})));
+    auto *view = new Segments(tr("Health"));
+    view->add(u"healthByCause"_s, tr("By root cause"));
+    connect(m_causes,
+        &RootCauseView::detailsWanted,
+        view->add(u"healthAllItems"_s, tr("All items")),
+        &QPushButton::click);
+    connect(view, &Segments::chosen, this, [pages](int page) { turnPage(pages, page); });
+    fill({newFrame(
+             {}, newRow({newLabel(tr("Health"), u"heading"_s), nullptr, view}, 8, {4, 4, 4, 0}))},
+        {content, newFrame({}, m_foot)});
 
     connect(&monitor(), &CastleMonitor::attentionChanged, this, [this](int before) {
         if (monitor().health()->attentionCount() > before && !m_table->underMouse()
@@ -75,6 +92,11 @@ HealthPanel::~HealthPanel()
     m_table->disconnect(this);
 }
 
+void HealthPanel::addBackupCard(QAction *backUp, QAction *restore)
+{
+    m_foot->addWidget(newBackupCard(m_workspace, backUp, restore));
+}
+
 void HealthPanel::filter()
 {
     m_table->setFilter([model = monitor().health(), text = m_search->text()](int row) {
@@ -88,8 +110,7 @@ void HealthPanel::filter()
 
 void HealthPanel::showNews()
 {
-    m_summary->setText(monitor().summary());
-    m_summary->setToolTip(monitor().summary());
+
     m_table->viewport()->update(); // the ages
     showSubject();
 }

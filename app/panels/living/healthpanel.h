@@ -4,17 +4,17 @@
 
 #include "app/panels/living/livingpanel.h"
 
-class QLabel;
 class QMenu;
 class QPushButton;
 
 namespace castello {
 
 class LivingTable;
+class RootCauseView;
 class RowDetails;
 
-/// Whether the castle is well, since when, and if not, why: the worst first. Its current row is the
-/// monitor's subject.
+/// Whether the castle is well, since when, and if not, why: by root cause, or as a list with the
+/// worst first. Its current row is the monitor's subject.
 class HealthPanel : public LivingPanel
 {
     Q_OBJECT
@@ -23,6 +23,8 @@ public:
     explicit HealthPanel(Workspace *workspace, QWidget *parent = nullptr);
     ~HealthPanel() override;
 
+    [[nodiscard]] RootCauseView *causes() const { return m_causes; }
+    void addBackupCard(QAction *backUp, QAction *restore);
     /// Asked for those of the subject.
     void setCommands(std::function<QList<QAction *>()> commands)
     {
@@ -37,7 +39,8 @@ private:
     void fillMenu();
 
     Workspace *m_workspace;
-    QLabel *m_summary;
+    RootCauseView *m_causes;
+    QBoxLayout *m_foot;
     QLineEdit *m_search;
     QPushButton *m_actions;
     QMenu *m_menu;

@@ -4,11 +4,12 @@
 
 #include "app/widgets/emptypage.h"
 #include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
 #include "app/workspace.h"
 #include "qml/theme/theme.h"
 
 #include <QCheckBox>
-#include <QDockWidget>
+#include <QEvent>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QShortcut>
@@ -27,28 +28,18 @@ LivingPanel::LivingPanel(Workspace *workspace, QString purpose, QWidget *parent)
 {
     m_pages->addWidget(m_empty);
     connect(m_empty, &EmptyPage::clicked, &monitor(), &CastleMonitor::lookNow);
-    if (const auto *dock = qobject_cast<QDockWidget *>(parent)) {
-        m_isInFront = isInSight(dock);
-        m_isTopTab = !dock->visibleRegion().isEmpty();
-        connect(dock, &QDockWidget::visibilityChanged, this, [this](bool isTopTab) {
-            m_isTopTab = isTopTab;
-            followFront();
-        });
-    }
 }
 
-void LivingPanel::resizeEvent(QResizeEvent *event)
+bool LivingPanel::event(QEvent *event)
 {
-    QWidget::resizeEvent(event);
-    followFront();
-}
-
-void LivingPanel::followFront()
-{
-    const bool isInFront = m_isTopTab && std::min(width(), height()) >= kSmallestPanel;
-    if (std::exchange(m_isInFront, isInFront) != isInFront) {
+    constexpr int kOneRow = 640;
+    if (event->type() == QEvent::Resize && m_bar != nullptr) {
+        m_bar->setDirection(width() < kOneRow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    } else if (event->type() == QEvent::Show || event->type() == QEvent::Hide) {
+        m_isInFront = event->type() == QEvent::Show;
         Q_EMIT frontChanged();
     }
+    return QWidget::event(event);
 }
 
 void LivingPanel::fill(const QList<QWidget *> &bar, const QList<QWidget *> &content)
@@ -61,12 +52,12 @@ void LivingPanel::fill(const QList<QWidget *> &bar, const QList<QWidget *> &cont
     auto *column = new QVBoxLayout(page);
     column->setContentsMargins({});
     column->setSpacing(0);
-    auto *row = new QHBoxLayout;
-    row->setContentsMargins(theme.gap(), theme.smallGap(), theme.gap(), theme.smallGap());
-    row->setSpacing(theme.gap());
-    column->addLayout(row);
-    for (QWidget *part : bar) {
-        row->addWidget(part, part == bar.first() ? 1 : 0);
+    m_bar = newRow({{bar.first(), 1}}, theme.gap(), {12, 8, 12, 4});
+    column->addLayout(m_bar);
+    QBoxLayout *rest = newRow({});
+    m_bar->addLayout(rest);
+    for (QWidget *part : bar.sliced(1)) {
+        rest->addWidget(part);
     }
     for (QWidget *part : content) {
         column->addWidget(part, part == content.first() ? 1 : 0);
@@ -85,13 +76,20 @@ QCheckBox *LivingPanel::makeScopeBox()
     const auto follow = [this] {
         const QString path = m_workspace->selection.current();
         m_scope->setText(tr("Only %1").arg(path.section(u'.', -1).replace(u'&', "&&"_L1)));
-        m_scope->setHidden(path.isEmpty());
+        m_scope->setHidden(path.isEmpty() || m_isOfSelection);
     };
     follow();
     connect(&m_workspace->selection, &Selection::changed, this, follow);
     connect(&m_workspace->selection, &Selection::changed, this, &LivingPanel::scopeChanged);
     connect(m_scope, &QCheckBox::toggled, this, &LivingPanel::scopeChanged);
     return m_scope;
+}
+
+LivingPanel *LivingPanel::narrowedToSelection()
+{
+    m_isOfSelection = true;
+    m_scope->hide();
+    return this;
 }
 
 QLineEdit *LivingPanel::makeSearch(const QString &name, const QString &spokenName)

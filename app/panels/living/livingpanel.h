@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QCheckBox;
 class QLineEdit;
 class QStackedLayout;
@@ -20,8 +21,11 @@ class LivingPanel : public QWidget
 {
     Q_OBJECT
 public:
-    /// Whether it is neither behind another tab nor folded; true where it is in no dock.
+    /// Whether it is shown.
     [[nodiscard]] bool isInFront() const { return m_isInFront; }
+
+    /// For the inspector: a narrow layout that always shows only the selected item.
+    virtual LivingPanel *narrowedToSelection();
 
 Q_SIGNALS:
     void frontChanged();
@@ -31,7 +35,7 @@ protected:
     /// `purpose`, translated: what it will show.
     LivingPanel(Workspace *workspace, QString purpose, QWidget *parent);
 
-    /// The first of the bar takes what room is left.
+    /// The first of the bar takes what room is left, or a row of its own in a narrow panel.
     void fill(const QList<QWidget *> &bar, const QList<QWidget *> &content);
     /// For the bar: whether the selection on the canvas counts.
     [[nodiscard]] QCheckBox *makeScopeBox();
@@ -41,10 +45,9 @@ protected:
     [[nodiscard]] QString scope() const;
     [[nodiscard]] CastleMonitor &monitor() const;
 
-    void resizeEvent(QResizeEvent *event) override;
+    bool event(QEvent *event) override;
 
 private:
-    void followFront();
     void showPhase();
 
     Workspace *m_workspace;
@@ -52,8 +55,9 @@ private:
     QStackedLayout *m_pages;
     EmptyPage *m_empty;
     QCheckBox *m_scope = nullptr;
-    bool m_isInFront = true;
-    bool m_isTopTab = true;
+    QBoxLayout *m_bar = nullptr;
+    bool m_isInFront = false;
+    bool m_isOfSelection = false;
 };
 
 } // namespace castello

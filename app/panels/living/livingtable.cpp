@@ -144,7 +144,7 @@ void LivingTable::resizeEvent(QResizeEvent *event)
 {
     QList<int> widths;
     for (const QString &sample : std::as_const(m_samples)) {
-        widths.append(sample.isEmpty()
+        widths.append(sample.isEmpty() || isColumnHidden(int(widths.size()))
                 ? 0
                 : fontMetrics().horizontalAdvance(sample) + 2 * Theme::instance()->wideGap());
     }

@@ -12,6 +12,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFileDialog>
+#include <QHideEvent>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -96,7 +97,7 @@ LogsPanel::LogsPanel(Workspace *workspace, QWidget *parent)
 
 void LogsPanel::hideEvent(QHideEvent *event)
 {
-    if (parentWidget() != nullptr && parentWidget()->isHidden()) {
+    if (!event->spontaneous()) {
         stopReading();
     }
     LivingPanel::hideEvent(event);
@@ -241,6 +242,12 @@ void LogsPanel::save(const QString &path, const QString &text)
         box->addButton(QMessageBox::Close);
         box->open();
     }
+}
+
+LivingPanel *LogsPanel::narrowedToSelection()
+{
+    m_view->setLineWrapMode(QPlainTextEdit::WidgetWidth);
+    return LivingPanel::narrowedToSelection();
 }
 
 } // namespace castello

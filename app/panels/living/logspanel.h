@@ -23,6 +23,8 @@ public:
     /// `workspace` must outlive it.
     explicit LogsPanel(Workspace *workspace, QWidget *parent = nullptr);
 
+    LivingPanel *narrowedToSelection() override;
+
 protected:
     void hideEvent(QHideEvent *event) override;
 

@@ -27,7 +27,7 @@ UsagePanel::UsagePanel(Workspace *workspace, QWidget *parent)
           tr("Usage"),
           m_model,
           {QString(),
-              u"000m (00%)"_s,
+              u"00000m (000%)"_s,
               u"000.0 MiB (00%)"_s,
               u"00.0 GiB (00%)"_s,
               u"00.0 KiB/s in, 00.0 KiB/s out"_s}))

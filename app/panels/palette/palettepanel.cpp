@@ -3,67 +3,77 @@
 #include "app/panels/palette/palettepanel.h"
 
 #include "app/panels/palette/palettetile.h"
-#include "qml/theme/theme.h"
+#include "app/widgets/parts.h"
 
 #include <QApplication>
-#include <QGridLayout>
+#include <QBoxLayout>
+#include <QEvent>
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-constexpr int kColumns = 2; ///< so the tile beside another is at `place ^ 1`
-}
-
 PalettePanel::PalettePanel(Workspace *workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
+    , m_search(new QLineEdit)
+    , m_nothing(newParagraph(
+          tr("Nothing matches. Any chart can be added as “Other Helm chart”."), u"muted"_s))
 {
     setObjectName(u"palettePanel"_s);
     setAccessibleName(tr("Palette"));
-    makeGrid();
-    for (const PaletteEntry &entry : paletteEntries()) {
-        addTile(new PaletteTile(entry, this));
+    m_search->setObjectName(u"paletteSearch"_s);
+    m_search->setPlaceholderText(tr("Find a part or a chart"));
+    m_search->setAccessibleName(m_search->placeholderText());
+    m_search->installEventFilter(this);
+    m_nothing->hide();
+    QBoxLayout *groups = newColumn({m_nothing}, 10, {12, 4, 4, 8});
+    m_scroll = newScrollArea(newFrame({}, groups));
+    setLayout(newColumn({newRow({m_search}, 0, {12, 10, 12, 0}), {m_scroll, 1}}));
+    const QList<PaletteEntry> entries = paletteEntries();
+    for (const PaletteGroup &group : paletteGroups()) {
+        QBoxLayout *tiles
+            = newColumn({newRow({newLabel(group.title, u"overline"_s)}, 0, {4, 0, 0, 4})}, 0);
+        groups->addWidget(m_groups.emplace_back(newFrame({}, tiles)));
+        m_groups.last()->setAccessibleName(group.title);
+        for (const PaletteKind kind : group.kinds) {
+            addTile(new PaletteTile(
+                *std::ranges::find(entries, kind, &PaletteEntry::kind), m_groups.last()));
+            tiles->addWidget(m_tiles.last());
+        }
     }
-    m_grid->setRowStretch(m_grid->rowCount(), 1);
+    groups->addStretch(1);
+    connect(m_search, &QLineEdit::textChanged, this, &PalettePanel::filter);
+    connect(m_search, &QLineEdit::returnPressed, this, [this] { focusTile(0, 1); });
     connect(&workspace->session, &DocumentSession::documentChanged, this, &PalettePanel::offer);
     offer();
 }
 
-/// Scrolled, so that a low window cuts no tile off.
-void PalettePanel::makeGrid()
-{
-    const Theme *theme = Theme::instance();
-    auto *content = new QWidget;
-    m_grid = new QGridLayout(content);
-    m_grid->setContentsMargins(theme->wideGap(), theme->smallGap(), theme->wideGap(), theme->gap());
-    m_grid->setSpacing(theme->gap() - 2);
-    auto *scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
-    auto *all = new QVBoxLayout(this);
-    all->setContentsMargins(0, 0, 0, 0);
-    all->addWidget(scroll);
-}
-
 void PalettePanel::addTile(PaletteTile *tile)
 {
-    const int place = int(m_tiles.size());
-    m_grid->addWidget(tile, place / kColumns, place % kColumns);
     tile->installEventFilter(this);
     m_tiles.append(tile);
     connect(tile, &PaletteTile::dragged, this, &PalettePanel::tileDragged);
     connect(tile, &PaletteTile::dropped, this, &PalettePanel::tileDropped);
     connect(tile, &PaletteTile::dragCancelled, this, &PalettePanel::tileDragCancelled);
     connect(tile, &PaletteTile::clicked, this, [this, tile] { Q_EMIT tileChosen(tile->kind()); });
+}
+
+void PalettePanel::filter()
+{
+    const QString words = m_search->text().trimmed();
+    for (QWidget *group : std::as_const(m_groups)) {
+        const QList<PaletteTile *> tiles = group->findChildren<PaletteTile *>();
+        for (PaletteTile *tile : tiles) {
+            tile->setVisible(tile->matches(words)
+                || group->accessibleName().contains(words, Qt::CaseInsensitive));
+        }
+        group->setHidden(std::ranges::all_of(tiles, &QWidget::isHidden));
+    }
+    m_nothing->setVisible(std::ranges::all_of(m_groups, &QWidget::isHidden));
 }
 
 /// What cannot be added now says why.
@@ -75,30 +85,19 @@ void PalettePanel::offer()
             ->clearFocus(); // handed on by Qt, it would scroll the tiles under the pointer
     }
     for (PaletteTile *tile : std::as_const(m_tiles)) {
-        QString reason;
-        if (!m_workspace->session.isReadable()) {
-            reason = tr("The text has errors; fix them first.");
-        } else if (const auto added = addFromPalette(m_workspace->session.castle(), tile->kind());
-            !added) {
-            reason = added.error().message;
-        }
-        tile->setReason(reason);
+        tile->setReason(m_workspace->session.isReadable()
+                ? obstacleToAdding(m_workspace->session.castle(), tile->kind())
+                : tr("The text has errors; fix them first."));
     }
-    if (focused >= 0) {
-        focusFirstOf({focused,
-            focused ^ 1,
-            focused + kColumns,
-            (focused ^ 1) + kColumns,
-            focused - kColumns,
-            (focused ^ 1) - kColumns,
-            0});
+    if (focused >= 0 && focusTile(focused, 1) == nullptr && focusTile(focused, -1) == nullptr) {
+        m_search->setFocus();
     }
 }
 
-PaletteTile *PalettePanel::focusFirstOf(const QList<qsizetype> &places)
+PaletteTile *PalettePanel::focusTile(qsizetype place, int direction)
 {
-    for (const qsizetype place : places) {
-        if (PaletteTile *tile = m_tiles.value(place); tile != nullptr && tile->isEnabled()) {
+    for (; place >= 0 && place < m_tiles.size(); place += direction) {
+        if (PaletteTile *tile = m_tiles.at(place); tile->isEnabled() && !tile->isHidden()) {
             tile->setFocus();
             return tile;
         }
@@ -106,21 +105,17 @@ PaletteTile *PalettePanel::focusFirstOf(const QList<qsizetype> &places)
     return nullptr;
 }
 
-// Up and down go by rows, and change the column only where the tile there cannot be added.
 bool PalettePanel::eventFilter(QObject *watched, QEvent *event)
 {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
     if (key != Qt::Key_Up && key != Qt::Key_Down) {
         return QWidget::eventFilter(watched, event);
     }
-    const qsizetype step = key == Qt::Key_Up ? -kColumns : kColumns;
-    QList<qsizetype> places;
-    for (qsizetype at = m_tiles.indexOf(watched) + step; at >= 0 && at <= m_tiles.size();
-        at += step) {
-        places << at << (at ^ 1);
-    }
-    if (PaletteTile *tile = focusFirstOf(places)) {
-        findChild<QScrollArea *>()->ensureWidgetVisible(tile, 0, 0);
+    const int direction = key == Qt::Key_Up ? -1 : 1;
+    if (PaletteTile *tile = focusTile(m_tiles.indexOf(watched) + direction, direction)) {
+        m_scroll->ensureWidgetVisible(tile, 0, 0);
+    } else if (direction < 0) {
+        m_search->setFocus();
     }
     return true;
 }

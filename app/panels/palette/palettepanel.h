@@ -7,7 +7,9 @@
 
 #include <QWidget>
 
-class QGridLayout;
+class QLabel;
+class QLineEdit;
+class QScrollArea;
 
 namespace castello {
 
@@ -33,14 +35,17 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    /// Of those that can be added; null when there is none.
-    PaletteTile *focusFirstOf(const QList<qsizetype> &places);
-    void makeGrid();
+    /// Focuses the first usable tile from `place` on, in this direction; null if there is none.
+    PaletteTile *focusTile(qsizetype place, int direction);
     void addTile(PaletteTile *tile);
     void offer();
+    void filter();
 
     Workspace *m_workspace;
-    QGridLayout *m_grid = nullptr;
+    QLineEdit *m_search;
+    QLabel *m_nothing;
+    QScrollArea *m_scroll = nullptr;
+    QList<QWidget *> m_groups;
     QList<PaletteTile *> m_tiles;
 };
 

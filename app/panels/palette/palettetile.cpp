@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/palette/palettetile.h"
 
-#include "qml/theme/glyphimage.h"
+#include "app/widgets/itemmarks.h"
 #include "qml/theme/theme.h"
 
 #include <QApplication>
@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kIconSide = 18;
-constexpr double kDisabledOpacity = 0.45;
+constexpr int kIconSide = 24;
+constexpr double kDisabledOpacity = 0.55;
 
 } // namespace
 
@@ -43,11 +43,16 @@ void PaletteTile::setReason(const QString &reason)
             : tr("%1\n%2", "what it is, and why it cannot be added").arg(m_entry.help, reason));
 }
 
+bool PaletteTile::matches(const QString &words) const
+{
+    return m_entry.label.contains(words, Qt::CaseInsensitive)
+        || m_entry.help.contains(words, Qt::CaseInsensitive);
+}
+
 QSize PaletteTile::sizeHint() const
 {
-    const int lineHeight = fontMetrics().height();
-    return {fontMetrics().horizontalAdvance(text()) + 2 * Theme::instance()->smallGap(),
-        kIconSide + lineHeight + 2 * Theme::instance()->gap()};
+    return {kIconSide + 18 + fontMetrics().horizontalAdvance(text()),
+        std::max(kIconSide, fontMetrics().height()) + 6};
 }
 
 void PaletteTile::paintEvent(QPaintEvent *)
@@ -57,23 +62,14 @@ void PaletteTile::paintEvent(QPaintEvent *)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setOpacity(isEnabled() ? 1 : kDisabledOpacity);
     const bool isHot = isEnabled() && (underMouse() || m_drag == Drag::Dragging);
-    const bool isMarked = isHot || hasFocus();
-    const double width = hasFocus() ? 2 : 1;
-    painter.setPen(QPen(isMarked ? theme->accent() : theme->border(), width));
-    painter.setBrush(isHot ? theme->accentSoft() : theme->surface());
-    const double inset = width / 2;
-    painter.drawRoundedRect(
-        QRectF(rect()).adjusted(inset, inset, -inset, -inset), theme->radius(), theme->radius());
-
-    const int lineHeight = fontMetrics().height();
-    const double top = (height() - kIconSide - lineHeight - 3) / 2.0;
-    const QSize pixels = QSize(kIconSide, kIconSide) * devicePixelRatio();
-    painter.drawImage(QRectF((this->width() - kIconSide) / 2.0, top, kIconSide, kIconSide),
-        glyphImage(m_entry.icon, theme->accent(), pixels));
+    painter.setPen(hasFocus() ? QPen(theme->accent(), 2) : Qt::NoPen);
+    painter.setBrush(isHot ? QBrush(theme->accentSoft()) : Qt::NoBrush);
+    painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), theme->radius(), theme->radius());
+    itemTile(m_entry.icon).paint(&painter, 4, (height() - kIconSide) / 2, kIconSide, kIconSide);
+    const QRect label = rect().adjusted(kIconSide + 14, 0, 0, 0);
     painter.setPen(theme->text());
-    painter.drawText(QRectF(2, top + kIconSide + 3, this->width() - 4, lineHeight),
-        Qt::AlignHCenter | Qt::AlignTop,
-        fontMetrics().elidedText(text(), Qt::ElideRight, this->width() - 4));
+    painter.drawText(
+        label, Qt::AlignVCenter, fontMetrics().elidedText(text(), Qt::ElideRight, label.width()));
 }
 
 void PaletteTile::mousePressEvent(QMouseEvent *event)

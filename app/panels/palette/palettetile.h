@@ -18,6 +18,7 @@ public:
     explicit PaletteTile(PaletteEntry entry, QWidget *parent = nullptr);
 
     [[nodiscard]] PaletteKind kind() const { return m_entry.kind; }
+    [[nodiscard]] bool matches(const QString &words) const;
     /// Why it cannot be added now; empty = it can.
     void setReason(const QString &reason);
 

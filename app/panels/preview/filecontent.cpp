@@ -5,6 +5,7 @@
 #include "app/panels/text/showntext.h"
 #include "model/base/text.h"
 #include "model/generate/tofu/tofuproject.h"
+#include "model/text/worddiff.h"
 
 namespace castello {
 
@@ -12,120 +13,145 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Larger files are not compared line by line while a person only reads them.
-constexpr qsizetype kMostComparedBytes = 512 * 1024;
+constexpr qsizetype kContextLines = 3;
 
-FileContent onlyNote(const QString &note)
+QString withoutBreak(const DiffLine &line)
 {
-    FileContent content;
-    content.note = note;
-    return content;
+    return shownText(line.text).remove(u'\n');
 }
 
-FileContent wholeFile(const PreviewState &state, const GeneratedFile &file)
+/// The changed words by index of their line. In each run of changes, the nth removed line is
+/// compared with the nth added one.
+QHash<qsizetype, QList<WordRange>> changedWords(const QList<DiffLine> &lines)
 {
-    FileContent content;
-    if (!state.deployed || file.content.size() > kMostComparedBytes) {
-        content.text = shownText(file.content);
-        return content;
+    QHash<qsizetype, QList<WordRange>> words;
+    QList<qsizetype> removed;
+    QList<qsizetype> added;
+    for (qsizetype at = 0; at < lines.size(); ++at) {
+        if (lines.at(at).kind == DiffLine::Kind::Kept) {
+            removed.clear();
+            added.clear();
+            continue;
+        }
+        (lines.at(at).kind == DiffLine::Kind::Removed ? removed : added).append(at);
+        if (!removed.isEmpty() && !added.isEmpty()) {
+            const WordDifference found = diffWords(
+                withoutBreak(lines.at(removed.first())), withoutBreak(lines.at(added.first())));
+            words.insert(removed.takeFirst(), found.removed);
+            words.insert(added.takeFirst(), found.added);
+        }
     }
-    for (const DiffLine &line : state.difference(file.path, Baseline::Deploy)) {
-        if (line.kind == DiffLine::Kind::Removed) {
+    return words;
+}
+
+bool isNearChange(const QList<DiffLine> &lines, qsizetype at)
+{
+    return std::ranges::any_of(lines.mid(at - kContextLines, 2 * kContextLines + 1),
+        [](const DiffLine &line) { return line.kind != DiffLine::Kind::Kept; });
+}
+
+FileContent comparison(const QList<DiffLine> &lines, Lines shown)
+{
+    const auto words = changedWords(lines);
+    FileContent content;
+    LineNumbers counted;
+    for (qsizetype at = 0; at < lines.size(); ++at) {
+        const bool isAdded = lines.at(at).kind == DiffLine::Kind::Added;
+        const bool isRemoved = lines.at(at).kind == DiffLine::Kind::Removed;
+        const LineNumbers numbers {isAdded ? 0 : ++counted.before, isRemoved ? 0 : ++counted.after};
+        if (shown == Lines::ChangesOnly && !isNearChange(lines, at)) {
+            if (!content.numbers.endsWith({})) {
+                content.numbers.append(LineNumbers());
+                content.text += u"…\n";
+            }
             continue;
         }
         const int start = int(content.text.size());
-        content.text += shownText(line.text);
-        if (line.kind == DiffLine::Kind::Added) {
-            content.marks.append({CodeMark::Kind::Added,
+        content.numbers.append(numbers);
+        content.text += withoutBreak(lines.at(at)) + u'\n';
+        if (isAdded || isRemoved) {
+            content.changedLines += isRemoved && words.contains(at) ? 0 : 1;
+            content.marks.append({isAdded ? CodeMark::Kind::Added : CodeMark::Kind::Removed,
                 start,
                 int(content.text.size()),
-                Text::tr("The next deploy brings this line")});
+                {}});
+        }
+        for (const WordRange &word : words.value(at)) {
+            content.marks.append({isAdded ? CodeMark::Kind::AddedWord : CodeMark::Kind::RemovedWord,
+                start + word.start,
+                start + word.end,
+                {}});
         }
     }
     return content;
 }
 
-FileContent difference(const QList<DiffLine> &lines)
-{
-    FileContent content;
-    content.language = u"Diff"_s;
-    for (const QByteArray &line : unifiedDiff(lines).split('\n')) {
-        const int start = int(content.text.size());
-        content.text += shownText(line) + u'\n';
-        if (line.startsWith('+') || line.startsWith('-')) {
-            content.marks.append(
-                {line.startsWith('+') ? CodeMark::Kind::Added : CodeMark::Kind::Removed,
-                    start,
-                    int(content.text.size()),
-                    {}});
-        }
-    }
-    content.text.chop(1);
-    return content;
-}
-
-FileContent diskDifference(
-    const PreviewInput &input, const PreviewState &state, const QString &path)
+QString noteOnDisk(const PreviewInput &input, const PreviewState &state, const QString &path)
 {
     if (!state.disk) {
-        return onlyNote(Text::tr("The castle was never saved, so there is nothing on disk to "
-                                 "compare with. Save it first."));
+        return Text::tr("The castle was never saved, so there is nothing on disk to compare with. "
+                        "Save it first.");
     }
-    const GeneratedFile *file = state.preview.find(path);
+    if (const GeneratedFile *file = state.preview.find(path); file && !state.disk->contains(path)) {
+        return Text::tr("Not on disk yet: %1").arg(diskPath(input, state.preview, *file));
+    }
     const BaselineFile disk = state.disk->value(path);
-    const bool isThere = state.disk->contains(path);
-    const QString command
-        = path.startsWith(kTofuFolder) ? u"castello export tofu"_s : u"castello generate"_s;
-    if (file != nullptr && file->sensitivity == Sensitivity::Secret) {
-        return onlyNote(isThere
-                ? Text::tr("%1 is encrypted, so it cannot be compared here.").arg(disk.where)
-                : Text::tr("Not on disk yet. “%1” writes it, encrypted, to %2.")
-                      .arg(command, diskPath(input, state.preview, *file)));
+    if (disk.isEncrypted) {
+        return Text::tr("%1 is encrypted, so it cannot be compared here.").arg(disk.where);
     }
-    if (state.changeOf(path, Baseline::Disk) == ChangeMark::None) {
-        return onlyNote(Text::tr("No difference: %1 is as shown here.").arg(disk.where));
-    }
-    FileContent content = difference(state.difference(path, Baseline::Disk));
-    content.note = isThere || file == nullptr
-        ? disk.where
-        : Text::tr("Not on disk yet. “%1” writes it to %2.")
-              .arg(command, diskPath(input, state.preview, *file));
-    return content;
-}
-
-FileContent deployDifference(const PreviewState &state, const QString &path)
-{
-    if (!state.deployed) {
-        return onlyNote(Text::tr("There is no deploy from this computer to compare with. After a "
-                                 "deploy, this shows what has changed since."));
-    }
-    switch (state.changeOf(path, Baseline::Deploy)) {
-    case ChangeMark::None:
-        return onlyNote(Text::tr("No difference: this is what was deployed last."));
-    case ChangeMark::Added:
-    case ChangeMark::Modified:
-    case ChangeMark::Removed:
-        break;
-    }
-    return difference(state.difference(path, Baseline::Deploy));
+    return state.changeOf(path, Baseline::Disk) == ChangeMark::None
+        ? Text::tr("No difference: %1 is as shown here.").arg(disk.where)
+        : disk.where;
 }
 
 } // namespace
 
-FileContent contentOf(
-    const PreviewInput &input, const PreviewState &state, const QString &path, FileView view)
+FileContent contentOf(const PreviewInput &input,
+    const PreviewState &state,
+    const QString &path,
+    FileView view,
+    Lines lines)
 {
-    switch (view) {
-    case FileView::DiskDifference:
-        return diskDifference(input, state, path);
-    case FileView::DeployDifference:
-        return deployDifference(state, path);
-    case FileView::Whole:
-        break;
-    }
+    const Baseline baseline = view == FileView::DiskDifference ? Baseline::Disk : Baseline::Deploy;
     const GeneratedFile *file = state.preview.find(path);
-    return file == nullptr ? onlyNote(Text::tr("The castle no longer gives this file."))
-                           : wholeFile(state, *file);
+    FileContent content;
+    if (view != FileView::Whole && state.changeOf(path, baseline) != ChangeMark::None) {
+        content = comparison(state.difference(path, baseline), lines);
+    } else if (file != nullptr) {
+        content.text = shownText(file->content);
+    }
+    if (file == nullptr) {
+        content.note = Text::tr("The castle no longer gives this file.");
+    } else if (view == FileView::DiskDifference) {
+        content.note = noteOnDisk(input, state, path);
+    } else if (view == FileView::DeployDifference && !state.deployed) {
+        content.note = Text::tr("There is no deploy from this computer to compare with.");
+    }
+    return content;
+}
+
+FileContent editedContentOf(const PreviewState &state, const QString &path)
+{
+    const auto contentIn = [&path](const Preview &preview) {
+        const GeneratedFile *file = preview.find(path);
+        return file == nullptr ? QByteArray() : file->content;
+    };
+    const QByteArray after = contentIn(state.preview);
+    const QByteArray before = state.beforeEdit ? contentIn(*state.beforeEdit) : after;
+    FileContent content;
+    for (const DiffLine &line :
+        diffLines(before.isEmpty() ? after : before, after)) { // a new file has no marks
+        const int start = int(content.text.size());
+        content.text += line.kind == DiffLine::Kind::Removed ? QString() : shownText(line.text);
+        if (line.kind == DiffLine::Kind::Added) {
+            ++content.changedLines;
+            content.marks.append({CodeMark::Kind::Edited,
+                start,
+                int(content.text.size()),
+                Text::tr("Changed by the last edit")});
+        }
+    }
+    return content;
 }
 
 } // namespace castello

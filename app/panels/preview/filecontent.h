@@ -9,7 +9,7 @@ namespace castello {
 
 /// How a file is looked at.
 enum class FileView {
-    Whole, ///< as it is, with the lines marked that the last deploy did not have
+    Whole, ///< as it is
     DiskDifference,
     DeployDifference,
 };
@@ -18,13 +18,22 @@ enum class FileView {
 struct FileContent
 {
     QString text; ///< empty when there is only the note to show
-    QString language; ///< of KSyntaxHighlighting; empty = by the file's name
+    QList<LineNumbers> numbers; ///< of a comparison
+    int changedLines = 0;
     QList<CodeMark> marks; ///< added and removed lines
     QString note; ///< translated, above the text; empty when there is nothing to say
     friend bool operator==(const FileContent &, const FileContent &) = default;
 };
 
-[[nodiscard]] FileContent contentOf(
-    const PreviewInput &input, const PreviewState &state, const QString &path, FileView view);
+enum class Lines { All, ChangesOnly };
+
+[[nodiscard]] FileContent contentOf(const PreviewInput &input,
+    const PreviewState &state,
+    const QString &path,
+    FileView view,
+    Lines lines = Lines::All);
+
+/// The file as it is, with the lines marked that the last edit changed.
+[[nodiscard]] FileContent editedContentOf(const PreviewState &state, const QString &path);
 
 } // namespace castello

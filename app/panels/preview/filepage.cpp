@@ -2,20 +2,23 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/preview/filepage.h"
 
+#include "app/widgets/elidedlabel.h"
 #include "app/widgets/findbar.h"
+#include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
+#include "app/widgets/segments.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/widgets/style/icons.h"
-#include "qml/theme/theme.h"
 
-#include <QAbstractItemView>
 #include <QComboBox>
-#include <QHBoxLayout>
-#include <QLabel>
+#include <QFrame>
+#include <QKeySequence>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
-#include <QTabBar>
+#include <QStackedLayout>
 #include <QTextBlock>
-#include <QToolButton>
+#include <QTextCursor>
 
 namespace castello {
 
@@ -23,92 +26,80 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kMostTabs = 6;
-constexpr int kViewLetters = 12; ///< of the choice of view; longer names show when it is open
 constexpr qsizetype kPiece = 64 * 1024; ///< characters that are shown at once
-
-QToolButton *makeButton(const QString &name, const QString &text, const QString &toolTip)
-{
-    auto *button = new QToolButton;
-    button->setObjectName(name);
-    button->setText(text);
-    button->setToolTip(toolTip);
-    button->setFocusPolicy(Qt::TabFocus);
-    return button;
-}
+constexpr qsizetype kMostFound = 500;
 
 } // namespace
 
-FilePage::FilePage(QWidget *parent)
-    : QWidget(parent)
-    , m_tabs(new QTabBar)
+FilePage::FilePage(QWidget *editor)
+    : m_name(new ElidedLabel)
+    , m_changes(newPill({}, Tone::Pending))
+    , m_kind(newPill({}))
+    , m_lines(new Segments(tr("Lines")))
     , m_view(new QComboBox)
-    , m_reveal(new QPushButton)
-    , m_copy(makeButton(u"previewCopy"_s, tr("Copy"), tr("Copies the text shown")))
-    , m_save(makeButton(u"previewSave"_s, tr("Save as…"), tr("Saves the text shown in a file")))
-    , m_note(new QLabel)
+    , m_reveal(newButton(u"previewReveal"_s, QString(), u"quiet"_s))
+    , m_note(newParagraph({}, u"muted"_s))
     , m_code(new CodeView)
+    , m_pages(new QStackedLayout)
 {
-    m_tabs->setObjectName(u"previewTabs"_s);
-    m_tabs->setAccessibleName(tr("Open files"));
-    m_tabs->setDocumentMode(true);
-    m_tabs->setExpanding(false);
-    m_tabs->setElideMode(Qt::ElideMiddle);
-    m_tabs->setTabsClosable(false);
     m_note->setObjectName(u"previewNote"_s);
-    m_note->setWordWrap(true);
-    m_note->setProperty("role", u"muted"_s);
-    m_note->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_note->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_note->setContentsMargins(16, 6, 16, 6);
     m_code->setObjectName(u"previewText"_s);
     m_code->setAccessibleName(tr("Text of the file"));
-    const Theme &theme = *Theme::instance();
-    m_note->setContentsMargins(theme.wideGap(), theme.smallGap(), theme.wideGap(), theme.gap());
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
-    column->addWidget(m_tabs);
-    column->addWidget(makeHeader());
-    column->addWidget(m_note);
-    column->addWidget(m_code, 1);
-    column->addWidget(new FindBar(m_code, this));
+    m_code->setLineWrapMode(QPlainTextEdit::WidgetWidth);
+    setLayout(newColumn({makeHeader(), {m_pages, 1}}, 0));
+    auto *reader = new QWidget;
+    reader->setLayout(
+        newColumn({m_note, {m_code, 1}, new FindBar(m_code, reader), makeFooter()}, 0));
+    m_pages->addWidget(reader);
+    m_pages->addWidget(editor);
     m_note->hide();
     m_loader.setInterval(0);
     connect(&m_loader, &QTimer::timeout, this, &FilePage::loadMore);
-    connect(m_tabs, &QTabBar::currentChanged, this, [this] { Q_EMIT fileShown(file()); });
     connect(m_view, &QComboBox::currentIndexChanged, this, &FilePage::viewChanged);
+    connect(m_lines, &Segments::chosen, this, &FilePage::viewChanged);
     connect(m_reveal, &QPushButton::clicked, this, [this] {
         m_secrets == Secrets::Shown ? Q_EMIT hideAsked() : Q_EMIT revealAsked();
     });
-    connect(m_copy, &QToolButton::clicked, this, &FilePage::copyAsked);
-    connect(m_save, &QToolButton::clicked, this, &FilePage::saveAsked);
     setSecrets(Secrets::None);
 }
 
 QWidget *FilePage::makeHeader()
 {
+    m_name->setObjectName(u"previewName"_s);
+    m_name->setProperty("role", u"title"_s);
+    m_changes->hide();
+    m_lines->add(u"previewAllLines"_s, tr("Whole file"));
+    m_lines->add(u"previewChangesOnly"_s, tr("Changes"));
     m_view->setObjectName(u"previewView"_s);
-    m_view->addItem(tr("File"), QVariant::fromValue(FileView::Whole));
-    m_view->addItem(tr("Difference to disk"), QVariant::fromValue(FileView::DiskDifference));
-    m_view->addItem(
-        tr("Difference to last deploy"), QVariant::fromValue(FileView::DeployDifference));
-    m_view->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_view->setMinimumContentsLength(kViewLetters);
-    m_view->view()->setMinimumWidth(
-        m_view->view()->sizeHintForColumn(0) + 4 * Theme::instance()->gap());
-    m_reveal->setObjectName(u"previewReveal"_s);
-    m_reveal->setIcon(icon(u"lock"_s));
-    auto *header = new QWidget;
-    auto *row = new QHBoxLayout(header);
-    const Theme &theme = *Theme::instance();
-    row->setContentsMargins(theme.gap(), theme.smallGap(), theme.gap(), theme.smallGap());
-    row->setSpacing(theme.gap());
-    row->addWidget(m_view);
+    m_view->addItem(tr("Compare: deployed"), QVariant::fromValue(FileView::DeployDifference));
+    m_view->addItem(tr("Compare: on disk"), QVariant::fromValue(FileView::DiskDifference));
+    m_view->addItem(tr("Do not compare"), QVariant::fromValue(FileView::Whole));
+    QFrame *header = newFrame(
+        u"bar"_s, newRow({m_name, m_changes, m_kind, nullptr, m_lines, m_view}, 8, {16, 8, 12, 8}));
     setSpokenLabel(m_view, tr("What is shown of the file"));
-    row->addWidget(m_reveal);
-    row->addStretch();
-    row->addWidget(m_copy);
-    row->addWidget(m_save);
     return header;
+}
+
+QWidget *FilePage::makeFooter()
+{
+    m_reveal->setIcon(icon(u"lock"_s));
+    QPushButton *copy = newButton(u"previewCopy"_s, tr("Copy"), u"quiet"_s);
+    QPushButton *save = newButton(u"previewSave"_s, tr("Save as…"), u"quiet"_s);
+    connect(copy, &QPushButton::clicked, this, &FilePage::copyAsked);
+    connect(save, &QPushButton::clicked, this, &FilePage::saveAsked);
+    m_steps = {newButton(u"previousChange"_s, tr("Previous change"), u"quiet"_s),
+        newButton(u"nextChange"_s, tr("Next change"), u"quiet"_s)};
+    for (QPushButton *step : std::as_const(m_steps)) {
+        const bool isNext = step == m_steps.last();
+        step->setShortcut(Qt::ALT | (isNext ? Qt::Key_Down : Qt::Key_Up));
+        step->setToolTip(step->shortcut().toString(QKeySequence::NativeText));
+        connect(step, &QPushButton::clicked, this, [this, isNext] { goToChange(isNext ? 1 : -1); });
+    }
+    return newFrame(u"footer"_s,
+        newRow(
+            {copy, save, m_reveal, nullptr, m_steps.first(), m_steps.last()}, 4, {10, 2, 10, 2}));
 }
 
 FileView FilePage::view() const
@@ -116,76 +107,80 @@ FileView FilePage::view() const
     return m_view->currentData().value<FileView>();
 }
 
-QString FilePage::file() const
+Lines FilePage::lines() const
 {
-    return m_tabs->tabData(m_tabs->currentIndex()).toString();
+    return Lines(m_lines->current());
 }
 
-void FilePage::openFile(const QString &path, OpenedBy openedBy)
+void FilePage::openFile(const QString &path, bool isEditable)
 {
-    if (openedBy == OpenedBy::Person && m_passingFile == path) {
-        m_passingFile.clear();
-    }
-    for (int tab = 0; tab < m_tabs->count(); ++tab) {
-        if (m_tabs->tabData(tab) == path) {
-            m_tabs->setCurrentIndex(tab);
-            return;
-        }
-    }
-    {
-        const QSignalBlocker quiet(m_tabs);
-        m_tabs->insertTab(0, path.section(u'/', -1));
-        m_tabs->setTabData(0, path);
-        m_tabs->setTabToolTip(0, path);
-        if (openedBy == OpenedBy::Selection) {
-            dropPassingFile();
-            m_passingFile = path;
-        }
-        if (m_tabs->count() > kMostTabs) {
-            m_tabs->removeTab(m_tabs->count() - 1);
-        }
-        m_tabs->setCurrentIndex(0);
-    }
-    Q_EMIT fileShown(path);
+    m_file = path;
+    m_isEditable = isEditable;
+    m_name->setText(path.section(u'/', -1));
+    m_name->setToolTip(path);
+    showPage();
 }
 
-void FilePage::dropPassingFile()
+void FilePage::showAllLines()
 {
-    for (int tab = m_tabs->count() - 1; tab >= 0 && !m_passingFile.isEmpty(); --tab) {
-        if (m_tabs->tabData(tab) == m_passingFile) {
-            m_tabs->removeTab(tab);
-        }
-    }
+    m_lines->setCurrent(int(Lines::All));
+    showPage();
 }
 
-void FilePage::keepFiles(const QStringList &paths)
+void FilePage::showPage()
 {
-    const QSignalBlocker quiet(m_tabs);
-    for (int tab = m_tabs->count() - 1; tab >= 0; --tab) {
-        if (!paths.contains(m_tabs->tabData(tab).toString())) {
-            m_tabs->removeTab(tab);
-        }
+    const bool edits = m_isEditable && (lines() == Lines::All || m_content.changedLines == 0);
+    if (edits) {
+        m_lines->setCurrent(int(Lines::All)); // the first typed change must not hide the editor
     }
+    m_kind->setText(edits ? tr("Editable") : tr("Read-only"));
+    turnPage(m_pages, edits ? 1 : 0);
 }
 
 void FilePage::setContent(const FileContent &content)
 {
     setNote(content.note);
-    if (content == m_content) {
+    const bool isSameFile = std::exchange(m_loadedFile, m_file) == m_file;
+    const bool isSame = std::exchange(m_content, content) == content;
+    showPage();
+    if (isSame) {
         return;
     }
+    m_changes->setText(tr("%n line(s) changed", nullptr, content.changedLines));
+    for (QWidget *part : QList<QWidget *> {m_changes, m_lines, m_steps.first(), m_steps.last()}) {
+        setShown(part, content.changedLines > 0, m_view);
+    }
     const int line = m_code->verticalScrollBar()->value();
-    m_content = content;
     m_loaded = 0;
     m_code->setMarks(CodeView::Layer::Difference, {});
     m_code->clear();
-    if (content.language.isEmpty()) {
-        m_code->setDefinitionFor(file());
-    } else {
-        m_code->setDefinition(content.language);
-    }
+    m_code->setDefinitionFor(m_file);
+    m_code->setLineNumbers(content.numbers);
     loadMore();
-    m_code->verticalScrollBar()->setValue(line);
+    if (isSameFile) {
+        m_code->verticalScrollBar()->setValue(line);
+    } else if (m_found.isEmpty() && !content.marks.isEmpty()) {
+        m_code->showLine(m_code->document()->findBlock(content.marks.first().start).blockNumber());
+    }
+}
+
+void FilePage::goToChange(int direction)
+{
+    const auto isChanged = [this](qsizetype line) {
+        const LineNumbers numbers = m_content.numbers.value(line);
+        return (numbers.before > 0) != (numbers.after > 0);
+    };
+    const qsizetype count = std::min<qsizetype>(m_content.numbers.size(), m_code->blockCount());
+    for (qsizetype step = 1; step <= count; ++step) {
+        const qsizetype line
+            = (m_code->textCursor().blockNumber() + count + direction * step) % count;
+        if (isChanged(line) && !isChanged(line - 1)) {
+            m_code->setTextCursor(QTextCursor(m_code->document()->findBlockByNumber(int(line))));
+            m_code->centerCursor();
+            m_code->setFocus();
+            return;
+        }
+    }
 }
 
 void FilePage::loadMore()
@@ -211,14 +206,20 @@ void FilePage::loadMore()
     }
     m_loader.stop();
     m_code->setMarks(CodeView::Layer::Difference, m_content.marks);
-    markSelected(m_selected);
+    markFound(m_found);
 }
 
-void FilePage::markSelected(const QList<CodeMark> &marks)
+void FilePage::markFound(const QString &words)
 {
-    m_selected = marks;
+    m_found = words;
+    QList<CodeMark> marks;
+    qsizetype at = -1;
+    while (!words.isEmpty() && marks.size() < kMostFound
+        && (at = m_content.text.indexOf(words, at + 1, Qt::CaseInsensitive)) >= 0) {
+        marks.append({CodeMark::Kind::FoundHere, int(at), int(at + words.size()), {}});
+    }
     m_code->setMarks(CodeView::Layer::Selection, marks);
-    if (!marks.isEmpty() && !m_code->hasFocus()) {
+    if (!marks.isEmpty()) {
         m_code->showLine(m_code->document()->findBlock(marks.first().start).blockNumber());
     }
 }

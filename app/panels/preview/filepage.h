@@ -10,32 +10,32 @@
 class QComboBox;
 class QLabel;
 class QPushButton;
-class QTabBar;
-class QToolButton;
+class QStackedLayout;
 
 namespace castello {
 
-/// One file of the preview: tabs of the last few, how to look at it, and its text.
+class Segments;
+
+/// One file in Code mode: its name, what it is compared with, and its text.
 class FilePage : public QWidget
 {
     Q_OBJECT
 public:
-    explicit FilePage(QWidget *parent = nullptr);
+    /// Takes over `editor`, which stands in for the text of the castle file.
+    explicit FilePage(QWidget *editor);
 
     [[nodiscard]] FileView view() const;
     [[nodiscard]] CodeView *code() { return m_code; }
-    /// The file whose tab is in front; empty when there is none.
-    [[nodiscard]] QString file() const;
-    /// Brings a file's tab to the front. Files that are shown because their item was selected share
-    /// one tab: walking over the drawing fills no row of tabs.
-    enum class OpenedBy { Person, Selection };
-    void openFile(const QString &path, OpenedBy openedBy);
-    /// Closes tabs of files that are gone.
-    void keepFiles(const QStringList &paths);
+    [[nodiscard]] Lines lines() const;
+    /// Empty if there is none.
+    [[nodiscard]] QString file() const { return m_file; }
+    void openFile(const QString &path, bool isEditable);
+    /// Shows all lines, and so the editor for the castle file.
+    void showAllLines();
+    /// Marks these words, and shows the first line that has them.
+    void markFound(const QString &words);
     /// Of the file in front. Long texts come in pieces, so that the window never waits.
     void setContent(const FileContent &content);
-    /// Marks the lines of what is selected elsewhere, and shows the first of them.
-    void markSelected(const QList<CodeMark> &marks);
 
     enum class Secrets { None, Hidden, Asking, Shown };
     /// What the file in front holds of them; decides about the button and the copying.
@@ -44,7 +44,7 @@ public:
     void setNote(const QString &note);
 
 Q_SIGNALS:
-    void fileShown(const QString &path); ///< by its tab
+
     void viewChanged();
     void revealAsked();
     void hideAsked();
@@ -53,20 +53,28 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] QWidget *makeHeader();
-    void dropPassingFile();
+    [[nodiscard]] QWidget *makeFooter();
+    void showPage();
+    void goToChange(int direction);
     void loadMore();
 
-    QTabBar *m_tabs;
+    QLabel *m_name;
+    QLabel *m_changes;
+    QLabel *m_kind;
+    Segments *m_lines;
     QComboBox *m_view;
     QPushButton *m_reveal;
-    QToolButton *m_copy;
-    QToolButton *m_save;
+    QList<QPushButton *> m_steps; ///< to the previous and the next change
     QLabel *m_note;
     CodeView *m_code;
-    QString m_passingFile; ///< that has the shared tab; empty = none
+    QStackedLayout *m_pages;
+    QString m_file;
+    QString m_loadedFile;
+    QString m_found;
+    bool m_isEditable = false;
     FileContent m_content;
     qsizetype m_loaded = 0; ///< characters of the content that are shown
-    QList<CodeMark> m_selected;
+
     QTimer m_loader;
     Secrets m_secrets = Secrets::None;
 };

@@ -3,6 +3,8 @@
 #include "app/panels/preview/filetree.h"
 
 #include "app/panels/preview/filetreemodel.h"
+#include "app/widgets/parts.h"
+#include "app/widgets/segments.h"
 #include "app/widgets/style/icons.h"
 #include "qml/theme/theme.h"
 
@@ -12,7 +14,6 @@
 #include <QSortFilterProxyModel>
 #include <QStyledItemDelegate>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 namespace castello {
 
@@ -27,26 +28,18 @@ QString letterOf(ChangeMark change)
 {
     switch (change) {
     case ChangeMark::Added:
-        return u"A"_s;
+        return u"+"_s;
     case ChangeMark::Modified:
-        return u"M"_s;
+        return u"~"_s;
     case ChangeMark::Removed:
-        return u"D"_s;
+        return u"−"_s;
     case ChangeMark::None:
         break;
     }
     return {};
 }
 
-QColor colorOf(ChangeMark change)
-{
-    const Theme &theme = *Theme::instance();
-    return change == ChangeMark::Added  ? theme.ok()
-        : change == ChangeMark::Removed ? theme.error()
-                                        : theme.warning();
-}
-
-/// A name, and at the right a lock and the letter of its change.
+/// A name, and at the right a lock and the sign of its change.
 class FileDelegate : public QStyledItemDelegate
 {
 public:
@@ -68,7 +61,7 @@ public:
         QRect line = option.rect.adjusted(theme.smallGap(), 0, -theme.gap(), 0);
         const auto change = index.data(FileTreeModel::ChangeRole).value<ChangeMark>();
         if (const QString letter = letterOf(change); !letter.isEmpty()) {
-            painter->setPen(colorOf(change));
+            painter->setPen(theme.pending());
             painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, letter);
             line.setRight(line.right() - kIcon);
         }
@@ -77,7 +70,15 @@ public:
             icon(u"lock"_s, IconTint::Muted).paint(painter, place);
             line.setRight(place.left() - theme.smallGap());
         }
-        painter->setPen(FileTreeModel::isFile(index) ? theme.text() : theme.textMuted());
+        if (FileTreeModel::isFile(index)) {
+            index.data(Qt::DecorationRole)
+                .value<QIcon>()
+                .paint(painter, line.left(), line.center().y() - 8, 18, 18);
+            line.setLeft(line.left() + 26);
+        }
+        painter->setPen(!FileTreeModel::isFile(index) ? theme.textMuted()
+                : change == ChangeMark::None          ? theme.text()
+                                                      : theme.pending());
         painter->drawText(line,
             Qt::AlignLeft | Qt::AlignVCenter,
             option.fontMetrics.elidedText(index.data().toString(), Qt::ElideMiddle, line.width()));
@@ -88,44 +89,80 @@ public:
         const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         return {option.fontMetrics.horizontalAdvance(index.data().toString()) + 4 * kIcon,
-            option.fontMetrics.height() + 6};
+            option.fontMetrics.height() + 11};
     }
 };
 
 } // namespace
 
+class FileTree::Filter : public QSortFilterProxyModel
+{
+public:
+    using QSortFilterProxyModel::QSortFilterProxyModel;
+
+    void set(const QString &words, bool wantsChanged)
+    {
+        m_words = words;
+        m_wantsChanged = wantsChanged;
+        invalidateFilter();
+    }
+
+protected:
+    bool filterAcceptsRow(int row, const QModelIndex &parent) const override
+    {
+        const QModelIndex file = sourceModel()->index(row, 0, parent);
+        const auto has = [&](int role) {
+            return file.data(role).toString().contains(m_words, Qt::CaseInsensitive);
+        };
+        return (!m_wantsChanged
+                   || file.data(FileTreeModel::ChangeRole).value<ChangeMark>() != ChangeMark::None)
+            && (has(FileTreeModel::PathRole) || has(FileTreeModel::ContentRole));
+    }
+
+private:
+    QString m_words;
+    bool m_wantsChanged = false;
+};
+
 FileTree::FileTree(QWidget *parent)
     : QWidget(parent)
     , m_model(new FileTreeModel(this))
-    , m_filter(new QSortFilterProxyModel(this))
+    , m_filter(new Filter(this))
+    , m_scope(new Segments(tr("Files")))
+    , m_search(new QLineEdit)
     , m_view(new QTreeView)
 {
     m_filter->setSourceModel(m_model);
     m_filter->setRecursiveFilteringEnabled(true);
-    m_filter->setFilterRole(FileTreeModel::PathRole);
-    m_filter->setFilterCaseSensitivity(Qt::CaseInsensitive);
+
     m_view->setModel(m_filter);
     m_view->setObjectName(u"previewFiles"_s);
     m_view->setAccessibleName(tr("Files"));
     m_view->setHeaderHidden(true);
     m_view->setFrameShape(QFrame::NoFrame);
-    m_view->setIndentation(10);
+    m_view->setIndentation(12);
     m_view->setUniformRowHeights(true);
     m_view->setItemDelegate(new FileDelegate(m_view)); // draws all of a line
     m_view->setStyleSheet(u"QTreeView::item { background: transparent; border: none; }"_s);
-    auto *search = new QLineEdit;
-    search->setObjectName(u"previewFilter"_s);
-    search->setPlaceholderText(tr("Filter files"));
-    search->setAccessibleName(tr("Filter files"));
-    search->setClearButtonEnabled(true);
-    const Theme &theme = *Theme::instance();
+    m_search->setObjectName(u"previewFilter"_s);
+    m_search->setPlaceholderText(tr("Find a file or a line"));
+    m_search->setAccessibleName(m_search->placeholderText());
+    m_scope->add(u"allFiles"_s, tr("All", "files"));
+    m_scope->add(u"changedFiles"_s, tr("Changed %1", "files").arg(0));
+    QPushButton *save = newButton(u"saveAllFiles"_s, tr("Save all files…"));
     setMinimumWidth(kLeastWidth);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(theme.gap(), theme.gap(), 0, 0);
-    column->setSpacing(theme.smallGap());
-    column->addWidget(search);
-    column->addWidget(m_view, 1);
-    connect(search, &QLineEdit::textChanged, this, &FileTree::filter);
+    QBoxLayout *head
+        = newColumn({newRow({newLabel(tr("Files"), u"heading"_s), nullptr, m_scope}), m_search},
+            8,
+            {12, 8, 12, 0});
+    setLayout(newColumn({head,
+        {newRow({m_view}, 0, {8, 0, 0, 0}), 1},
+        newFrame(u"footer"_s, newRow({save}, 0, {12, 8, 12, 8}))}));
+
+    connect(save, &QPushButton::clicked, this, &FileTree::saveAllWanted);
+    connect(m_search, &QLineEdit::textChanged, this, &FileTree::filter);
+    connect(m_search, &QLineEdit::textChanged, this, &FileTree::searched);
+    connect(m_scope, &Segments::chosen, this, &FileTree::filter);
     connect(m_view->selectionModel(),
         &QItemSelectionModel::currentChanged,
         this,
@@ -142,13 +179,17 @@ FileTree::~FileTree()
     m_view->selectionModel()->disconnect(this); // it tells of its end
 }
 
-void FileTree::setState(const PreviewState &state, Baseline baseline)
+void FileTree::setState(const PreviewState &state, Baseline baseline, const Castle &castle)
 {
     const QScopedValueRollback guard(m_isFollowing, true);
     const bool wasEmpty = m_model->rowCount() == 0;
-    m_model->setState(state, baseline);
+    m_model->setState(state, baseline, castle);
+    const auto changed = std::ranges::count_if(state.paths(baseline),
+        [&](const QString &path) { return state.changeOf(path, baseline) != ChangeMark::None; });
+    m_scope->at(1)->setText(tr("Changed %1", "files").arg(changed));
     if (wasEmpty) {
-        m_view->expandToDepth(1);
+        m_view->expandAll();
+        m_view->collapse(m_filter->mapFromSource(m_model->indexOf(u"tofu"_s)));
     }
 }
 
@@ -162,13 +203,11 @@ void FileTree::setCurrentFile(const QString &path)
     }
 }
 
-void FileTree::filter(const QString &text)
+void FileTree::filter()
 {
     const QScopedValueRollback guard(m_isFollowing, true);
-    m_filter->setFilterFixedString(text);
-    if (!text.isEmpty()) {
-        m_view->expandAll();
-    }
+    m_filter->set(m_search->text(), m_scope->current() == 1);
+    m_view->expandAll();
 }
 
 } // namespace castello

@@ -6,14 +6,15 @@
 
 #include <QWidget>
 
-class QSortFilterProxyModel;
+class QLineEdit;
 class QTreeView;
 
 namespace castello {
 
 class FileTreeModel;
+class Segments;
 
-/// The files of the preview, with a field to filter them by name.
+/// The files of the preview, with a field to filter them by name and content.
 class FileTree : public QWidget
 {
     Q_OBJECT
@@ -21,19 +22,25 @@ public:
     explicit FileTree(QWidget *parent = nullptr);
     ~FileTree() override;
 
-    void setState(const PreviewState &state, Baseline baseline);
+    void setState(const PreviewState &state, Baseline baseline, const Castle &castle);
     /// Shows which file is open, without saying fileChosen().
     void setCurrentFile(const QString &path);
 
 Q_SIGNALS:
     /// A person picked a file.
     void fileChosen(const QString &path);
+    void searched(const QString &words);
+    void saveAllWanted();
 
 private:
-    void filter(const QString &text);
+    class Filter;
+
+    void filter();
 
     FileTreeModel *m_model;
-    QSortFilterProxyModel *m_filter;
+    Filter *m_filter;
+    Segments *m_scope;
+    QLineEdit *m_search;
     QTreeView *m_view;
     bool m_isFollowing = false; ///< the current file is being shown, not chosen
 };

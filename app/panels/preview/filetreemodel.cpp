@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/preview/filetreemodel.h"
 
+#include "app/widgets/itemmarks.h"
+#include "app/widgets/style/icons.h"
+
 #include <QSet>
 
 namespace castello {
@@ -15,10 +18,13 @@ QString folderOf(const QString &path)
     return path.section(u'/', 0, -2);
 }
 
-/// The place of a name among its siblings: folders first, then by name.
+/// The place of a name among its siblings: the castle file, then folders, then files, each by name.
 int placeFor(const QStandardItem *folder, const QString &name, bool isFile)
 {
-    int row = 0;
+    if (name.endsWith(u".castle.yaml")) {
+        return 0;
+    }
+    int row = folder->rowCount() > 0 && folder->child(0)->text().endsWith(u".castle.yaml") ? 1 : 0;
     for (; row < folder->rowCount(); ++row) {
         const QModelIndex other = folder->child(row)->index();
         const bool isOtherFile = FileTreeModel::isFile(other);
@@ -43,7 +49,7 @@ bool FileTreeModel::isFile(const QModelIndex &index)
     return index.data(ChangeRole).isValid();
 }
 
-void FileTreeModel::setState(const PreviewState &state, Baseline baseline)
+void FileTreeModel::setState(const PreviewState &state, Baseline baseline, const Castle &castle)
 {
     const QStringList paths = state.paths(baseline);
     QSet<QString> wanted(paths.cbegin(), paths.cend());
@@ -59,6 +65,13 @@ void FileTreeModel::setState(const PreviewState &state, Baseline baseline)
         const bool isSecret = file != nullptr && file->sensitivity == Sensitivity::Secret;
         const ChangeMark change = state.changeOf(path, baseline);
         setIfOther(item, isSecret, SecretRole);
+        setIfOther(item, file != nullptr ? file->content : QByteArray(), ContentRole);
+        if (item->icon().isNull()) {
+            const QString owner = itemOfFile(castle, path);
+            item->setIcon(owner.isEmpty() && path != state.preview.castleFile
+                    ? icon(u"page"_s, IconTint::Muted)
+                    : itemTile(castle, owner));
+        }
         setIfOther(item, QVariant::fromValue(change), ChangeRole);
         QStringList spoken {item->text()};
         if (isSecret) {

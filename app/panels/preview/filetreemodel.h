@@ -18,11 +18,13 @@ public:
         PathRole = Qt::UserRole, ///< of files and folders
         ChangeRole, ///< ChangeMark, of files
         SecretRole, ///< whether it holds secrets
+        ContentRole, ///< of files, for the search
     };
 
     using QStandardItemModel::QStandardItemModel;
 
-    void setState(const PreviewState &state, Baseline baseline);
+    /// `castle` gives the files their icons.
+    void setState(const PreviewState &state, Baseline baseline, const Castle &castle = {});
     /// Of a file or a folder; invalid when it is not there.
     [[nodiscard]] QModelIndex indexOf(const QString &path) const;
     [[nodiscard]] static bool isFile(const QModelIndex &index);

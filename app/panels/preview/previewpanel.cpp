@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/preview/previewpanel.h"
 
+#include "app/panels/preview/fileowner.h"
 #include "app/panels/preview/filepage.h"
 #include "app/panels/preview/filetree.h"
 #include "app/panels/preview/previewsource.h"
-#include "app/panels/text/showntext.h"
-#include "model/document/textpaths.h"
-#include "model/yaml/yamlpath.h"
+#include "app/panels/text/textpanel.h"
 #include "qml/theme/theme.h"
 
 #include <QApplication>
@@ -21,39 +20,25 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// Where an item stands in the castle document, as characters of what is shown.
-std::optional<CodeMark> markOf(const QByteArray &text, const TextPart &parts, const QString &item)
-{
-    const auto keys = splitYamlPath(item);
-    const auto range = keys ? rangeOfPath(parts, *keys) : std::nullopt;
-    if (!range) {
-        return {};
-    }
-    return CodeMark {CodeMark::Kind::Selected,
-        int(shownPosition(text, range->start)),
-        int(shownPosition(text, range->end)),
-        {}};
-}
-
-} // namespace
-
 PreviewPanel::PreviewPanel(Workspace *workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
     , m_source(new PreviewSource(workspace, this))
     , m_tree(new FileTree)
-    , m_page(new FilePage)
+    , m_editor(new TextPanel(workspace))
+    , m_page(new FilePage(m_editor))
+    , m_owner(new FileOwner(workspace))
 {
+    m_editor->setObjectName(u"text"_s);
     auto *splitter = new QSplitter;
     splitter->setChildrenCollapsible(false);
-    splitter->setHandleWidth(Theme::instance()->smallGap());
+    splitter->setHandleWidth(1);
     splitter->addWidget(m_tree);
     splitter->addWidget(m_page);
+    splitter->addWidget(m_owner);
     splitter->setStretchFactor(0, 0);
     splitter->setStretchFactor(1, 1);
-    splitter->setSizes({230, 500});
+    splitter->setSizes({290, 500, 280});
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
@@ -71,7 +56,10 @@ PreviewPanel::PreviewPanel(Workspace *workspace, QWidget *parent)
 
 void PreviewPanel::connectPage()
 {
-    connect(m_page, &FilePage::fileShown, this, &PreviewPanel::chooseFile);
+    connect(m_tree, &FileTree::searched, m_page, &FilePage::markFound);
+    connect(m_tree, &FileTree::saveAllWanted, this, &PreviewPanel::saveAllWanted);
+    connect(m_owner, &FileOwner::designWanted, this, &PreviewPanel::designWanted);
+    connect(m_owner, &FileOwner::fileChosen, this, &PreviewPanel::chooseFile);
     connect(m_page, &FilePage::viewChanged, this, [this] {
         hideSecrets();
         showState();
@@ -111,6 +99,9 @@ void PreviewPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     m_source->setWatched(true);
+    if (m_mustFollowAgain) {
+        followSelection();
+    }
 }
 
 void PreviewPanel::hideEvent(QHideEvent *event)
@@ -124,10 +115,12 @@ void PreviewPanel::showState()
 {
     const Baseline baseline
         = m_page->view() == FileView::DiskDifference ? Baseline::Disk : Baseline::Deploy;
-    m_tree->setState(m_source->state(), baseline);
-    m_page->keepFiles(m_source->state().paths(baseline));
+    const PreviewState &state = m_source->state();
+    m_tree->setState(state, baseline, m_source->input().castle);
     showBanner();
-    if (m_page->file().isEmpty() || m_mustFollowAgain) {
+    if (m_editsCastle) {
+        chooseFile(state.preview.castleFile);
+    } else if (m_mustFollowAgain || !state.paths(baseline).contains(m_page->file())) {
         followSelection();
     } else {
         m_tree->setCurrentFile(m_page->file());
@@ -156,28 +149,23 @@ void PreviewPanel::showFile()
     if (path.isEmpty() || m_isRevealed) {
         return;
     }
-    m_page->setContent(contentOf(m_source->input(), m_source->state(), path, m_page->view()));
-    m_page->setSecrets(isSecret(path) && m_page->view() == FileView::Whole
-            ? FilePage::Secrets::Hidden
-            : FilePage::Secrets::None);
-    showSelected();
+    m_page->setContent(
+        contentOf(m_source->input(), m_source->state(), path, m_page->view(), m_page->lines()));
+    m_page->setSecrets(isSecret(path) ? FilePage::Secrets::Hidden : FilePage::Secrets::None);
+    m_owner->showFile(m_source->input(), m_source->state(), path);
 }
 
-/// In the castle document, the lines of the selected items.
-void PreviewPanel::showSelected()
+QString PreviewPanel::fileText() const
 {
-    QList<CodeMark> marks;
-    const PreviewInput &input = m_source->input();
-    const bool isCastle = m_page->file() == m_source->state().preview.castleFile;
-    if (isCastle && m_page->view() == FileView::Whole) {
-        const auto parts = readTextRanges(input.castleText);
-        for (const QString &item : m_workspace->selection.paths()) {
-            if (const auto mark = parts ? markOf(input.castleText, *parts, item) : std::nullopt) {
-                marks.append(*mark);
-            }
-        }
-    }
-    m_page->markSelected(marks);
+    const GeneratedFile *file = m_source->state().preview.find(m_page->file());
+    return m_isRevealed || file == nullptr ? m_page->code()->toPlainText()
+                                           : QString::fromUtf8(file->content);
+}
+
+void PreviewPanel::editCastle()
+{
+    m_page->showAllLines();
+    chooseFile(m_source->state().preview.castleFile);
 }
 
 bool PreviewPanel::isSecret(const QString &path) const
@@ -188,7 +176,12 @@ bool PreviewPanel::isSecret(const QString &path) const
 
 void PreviewPanel::followSelection()
 {
-    if (m_isFollowing || m_source->state().preview.files.isEmpty()) {
+    if (m_isFollowing || m_editor->isAncestorOf(QApplication::focusWidget())) {
+        return; // the editor selects the item at its cursor
+    }
+    if (!isVisible() || m_source->state().preview.files.isEmpty()) {
+        m_mustFollowAgain = true;
+        m_editsCastle = false;
         return;
     }
     const QScopedValueRollback guard(m_isFollowing, true);
@@ -197,19 +190,17 @@ void PreviewPanel::followSelection()
         m_source->input().castle, m_source->state().preview, m_workspace->selection.current()));
 }
 
-/// A file was picked in the tree, among the tabs or by its item: all of these shall agree.
+/// A file was picked in the tree, by a link or by its item: all of these shall agree.
 void PreviewPanel::chooseFile(const QString &path)
 {
-    if (m_page->file() != path) {
-        m_page->openFile(path,
-            m_isFollowing ? FilePage::OpenedBy::Selection
-                          : FilePage::OpenedBy::Person); // comes back here by fileShown()
-        return;
-    }
+    const bool isCastle = path == m_source->state().preview.castleFile;
+    m_mustFollowAgain &= m_isFollowing;
+    m_editsCastle = isCastle && !m_mustFollowAgain;
+    m_page->openFile(path, isCastle);
     hideSecrets();
     m_tree->setCurrentFile(path);
     showFile();
-    if (!m_isFollowing) {
+    if (!m_isFollowing && !isCastle) {
         const QScopedValueRollback guard(m_isFollowing, true);
         m_workspace->selection.select(itemOfFile(m_source->input().castle, path));
     }

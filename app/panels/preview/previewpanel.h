@@ -13,12 +13,14 @@ class QLabel;
 
 namespace castello {
 
+class FileOwner;
 class FilePage;
 class FileTree;
 class PreviewSource;
 
-/// Every generated file, with its differences. Secrets are placeholders; the real ones are shown on
-/// demand, for as long as a person looks at that one file.
+/// Code mode: the castle file in an editor, and every generated file with its differences. Secrets
+/// are placeholders; the real ones are shown on demand, for as long as a person looks at that one
+/// file.
 class PreviewPanel : public QWidget
 {
     Q_OBJECT
@@ -26,12 +28,17 @@ public:
     /// `workspace` must outlive it.
     explicit PreviewPanel(Workspace *workspace, QWidget *parent = nullptr);
 
+    /// Opens the castle file in its editor.
+    void editCastle();
+
 public Q_SLOTS:
     /// Puts the placeholders back, also of what is still being asked for.
     void hideSecrets();
 
 Q_SIGNALS:
     void problemsRequested();
+    void designWanted(const QString &item);
+    void saveAllWanted();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -43,7 +50,8 @@ private:
     void showState();
     void showBanner();
     void showFile();
-    void showSelected();
+    /// What Copy and Save take: the file itself, never its comparison.
+    [[nodiscard]] QString fileText() const;
     void followSelection();
     void chooseFile(const QString &path);
     [[nodiscard]] bool isSecret(const QString &path) const;
@@ -59,7 +67,10 @@ private:
     Workspace *m_workspace;
     PreviewSource *m_source;
     FileTree *m_tree;
+    QWidget *m_editor;
     FilePage *m_page;
+    FileOwner *m_owner;
+    bool m_editsCastle = false; ///< the user opened the castle file, whatever it is called
     QFrame *m_banner = nullptr;
     QLabel *m_bannerText = nullptr;
     bool m_isFollowing = false; ///< selection and file are being brought in step

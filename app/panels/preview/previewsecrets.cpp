@@ -99,14 +99,14 @@ void PreviewPanel::whenAllowed(const QString &question, const std::function<void
 void PreviewPanel::copy()
 {
     // Now, not after the question: that may put the placeholders back.
-    const QString text = m_page->code()->toPlainText();
+    const QString text = fileText();
     whenAllowed(tr("Copy real secrets to the clipboard?"),
         [text] { QGuiApplication::clipboard()->setText(text); });
 }
 
 void PreviewPanel::save()
 {
-    const QByteArray text = m_page->code()->toPlainText().toUtf8();
+    const QByteArray text = fileText().toUtf8();
     whenAllowed(tr("Save real secrets in a file, in clear?"), [this, text] {
         auto *dialog = new QFileDialog(this, tr("Save as"));
         dialog->setObjectName(u"previewSaveDialog"_s);

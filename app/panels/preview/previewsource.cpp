@@ -37,6 +37,22 @@ void PreviewSource::setWatched(bool isWatched)
     }
 }
 
+void PreviewSource::trackEdits()
+{
+    const auto remember = [this] {
+        m_beforeEdit = std::exchange(
+            m_afterEdit, std::pair(m_workspace->access.castle(), m_workspace->session.text()));
+    };
+    remember();
+    connect(
+        &m_workspace->session, &DocumentSession::replaced, this, [this] { m_afterEdit.reset(); });
+    connect(&m_workspace->session, &DocumentSession::documentChanged, this, remember);
+    connect(&m_workspace->access, &SiteAccess::placeChanged, this, [this, remember] {
+        m_afterEdit.reset();
+        remember();
+    });
+}
+
 void PreviewSource::ask()
 {
     m_isOutdated = true;
@@ -51,7 +67,8 @@ PreviewInput PreviewSource::inputNow() const
     return {m_workspace->access.castle(),
         session.text(),
         session.path(),
-        m_workspace->access.journalFolder()};
+        m_workspace->access.journalFolder(),
+        m_beforeEdit};
 }
 
 void PreviewSource::make()

@@ -23,6 +23,8 @@ public:
     /// What the state was made from.
     [[nodiscard]] const PreviewInput &input() const { return m_input; }
     void setWatched(bool isWatched);
+    /// From now on, the state also has the files as they were before the last edit.
+    void trackEdits();
 
 Q_SIGNALS:
     void changed();
@@ -38,6 +40,8 @@ private:
     PreviewState m_state;
     QTimer m_pause;
     PreviewInput m_making;
+    decltype(PreviewInput::beforeEdit) m_beforeEdit;
+    decltype(PreviewInput::beforeEdit) m_afterEdit;
     QFutureWatcher<PreviewState> m_maker;
     bool m_isWatched = false;
     bool m_isOutdated = true;

@@ -107,6 +107,10 @@ PreviewState makePreviewState(const PreviewInput &input)
     PreviewState state;
     state.preview
         = previewOf(input.castle, input.castleText, QFileInfo(input.castleFile).fileName());
+    if (const auto &before = input.beforeEdit) {
+        state.beforeEdit
+            = previewOf(before->first, before->second, QFileInfo(input.castleFile).fileName());
+    }
     if (!input.castleFile.isEmpty()) {
         state.disk = readDisk(input, state.preview);
     }

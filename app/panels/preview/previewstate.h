@@ -18,6 +18,7 @@ struct PreviewInput
     QByteArray castleText;
     QString castleFile; ///< path on the disk; empty while never saved
     QString stateFolder; ///< where the last deploy is remembered
+    std::optional<std::pair<Castle, QByteArray>> beforeEdit {}; ///< the castle and its text
     friend bool operator==(const PreviewInput &, const PreviewInput &) = default;
 };
 
@@ -44,6 +45,7 @@ struct PreviewState
     Preview preview;
     std::optional<BaselineFiles> disk; ///< nothing while the castle was never saved
     std::optional<BaselineFiles> deployed; ///< nothing when nothing was deployed from here
+    std::optional<Preview> beforeEdit; ///< if the input has one
 
     [[nodiscard]] const std::optional<BaselineFiles> &at(Baseline baseline) const;
     /// None when there is no such baseline, or what is there cannot be read.

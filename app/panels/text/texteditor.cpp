@@ -19,6 +19,18 @@ namespace {
 
 constexpr int kIndent = 2;
 
+CodeMark::Kind kindOf(Severity severity)
+{
+    return severity == Severity::Error  ? CodeMark::Kind::Error
+        : severity == Severity::Warning ? CodeMark::Kind::Warning
+                                        : CodeMark::Kind::Hint;
+}
+
+QString toolTipOf(const Diagnostic &finding)
+{
+    return finding.detail.isEmpty() ? finding.summary : finding.summary + u'\n' + finding.detail;
+}
+
 /// Blanks at the start of a line, at most one level.
 int leadingBlanks(const QTextBlock &line)
 {
@@ -158,6 +170,26 @@ void TextEditor::outdentLines()
         change.removeSelectedText();
     }
     change.endEditBlock();
+}
+
+void TextEditor::showFindings(const QList<Diagnostic> &findings)
+{
+    QList<CodeMark> marks;
+    for (const Diagnostic &finding : findings) {
+        const QTextBlock line
+            = document()->findBlockByNumber(std::max(0, finding.position.line - 1));
+        if (finding.position.line < 1 || !line.isValid()) {
+            continue;
+        }
+        const qsizetype content = line.text().trimmed().isEmpty() ? 0 : line.length() - 1;
+        const qsizetype column
+            = std::clamp(qsizetype(finding.position.column) - 1, qsizetype(0), content);
+        marks.append({kindOf(finding.severity),
+            int(line.position() + column),
+            int(line.position() + content),
+            toolTipOf(finding)});
+    }
+    setMarks(CodeView::Layer::Problems, marks);
 }
 
 } // namespace castello

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/widgets/codeview.h"
+#include "model/base/diagnostic.h"
 
 namespace castello {
 
@@ -17,6 +18,8 @@ public:
     /// What stands in it, lines ending in `\n`. Unlike toPlainText() it keeps unusual blanks.
     [[nodiscard]] QString text() const;
     void showText(const QString &text);
+    /// Underlines each finding at its position.
+    void showFindings(const QList<Diagnostic> &findings);
 
 Q_SIGNALS:
     /// A person typed; never because of showText().

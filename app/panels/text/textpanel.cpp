@@ -22,22 +22,6 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-CodeMark::Kind kindOf(Severity severity)
-{
-    return severity == Severity::Error  ? CodeMark::Kind::Error
-        : severity == Severity::Warning ? CodeMark::Kind::Warning
-                                        : CodeMark::Kind::Hint;
-}
-
-QString toolTipOf(const Diagnostic &finding)
-{
-    return finding.detail.isEmpty() ? finding.summary : finding.summary + u'\n' + finding.detail;
-}
-
-} // namespace
-
 TextPanel::TextPanel(Workspace *workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
@@ -72,6 +56,7 @@ TextPanel::TextPanel(Workspace *workspace, QWidget *parent)
     connect(m_editor, &TextEditor::undoRequested, session->undoStack(), &QUndoStack::undo);
     connect(m_editor, &TextEditor::redoRequested, session->undoStack(), &QUndoStack::redo);
     showDocument();
+    m_editor->moveCursor(QTextCursor::Start);
 }
 
 /// At once and not after a pause, so that text and castle are never two things: reading the sample
@@ -87,29 +72,9 @@ void TextPanel::takeEdit()
 void TextPanel::showDocument()
 {
     m_editor->showText(shownText(m_workspace->session.text()));
-    showProblems();
+    m_editor->showFindings(m_workspace->session.diagnostics());
     showSelection();
     showStatus();
-}
-
-void TextPanel::showProblems()
-{
-    QList<CodeMark> marks;
-    for (const Diagnostic &finding : m_workspace->session.diagnostics()) {
-        const QTextBlock line
-            = m_editor->document()->findBlockByNumber(std::max(0, finding.position.line - 1));
-        if (finding.position.line < 1 || !line.isValid()) {
-            continue;
-        }
-        const qsizetype content = line.text().trimmed().isEmpty() ? 0 : line.length() - 1;
-        const qsizetype column
-            = std::clamp(qsizetype(finding.position.column) - 1, qsizetype(0), content);
-        marks.append({kindOf(finding.severity),
-            int(line.position() + column),
-            int(line.position() + content),
-            toolTipOf(finding)});
-    }
-    m_editor->setMarks(CodeView::Layer::Problems, marks);
 }
 
 void TextPanel::showSelection()

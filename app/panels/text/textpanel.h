@@ -24,7 +24,7 @@ public:
 private:
     void takeEdit();
     void showDocument();
-    void showProblems();
+
     void showSelection();
     void showStatus();
     void selectAtCursor();

@@ -2,17 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/style/appstyle.h"
 
-#include "app/widgets/style/icons.h"
+#include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/theme/theme.h"
 
 #include <QApplication>
 #include <QDialog>
 #include <QFile>
 #include <QLabel>
-#include <QPainter>
 #include <QProxyStyle>
 #include <QPushButton>
-#include <QStyleOption>
 
 #include <algorithm>
 
@@ -50,12 +48,10 @@ public:
         PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override
     {
         switch (metric) {
-        case PM_DockWidgetSeparatorExtent:
-            return 5; // what a pointer can catch; drawn as one line
-        case PM_DockWidgetFrameWidth:
+
         case PM_DefaultFrameWidth:
             return 0;
-        case PM_ToolBarIconSize:
+
         case PM_SmallIconSize:
         case PM_ButtonIconSize:
             return 16;
@@ -77,48 +73,6 @@ public:
             return QProxyStyle::styleHint(hint, option, widget, data);
         }
     }
-
-    /// Our glyphs; Fusion would look through its own image files, for every panel at start.
-    QIcon standardIcon(
-        StandardPixmap name, const QStyleOption *option, const QWidget *widget) const override
-    {
-        switch (name) {
-        case SP_TitleBarCloseButton:
-            return icon(u"close"_s);
-        case SP_TitleBarNormalButton:
-            return icon(u"float"_s);
-        default:
-            return QProxyStyle::standardIcon(name, option, widget);
-        }
-    }
-
-    void drawPrimitive(PrimitiveElement element,
-        const QStyleOption *option,
-        QPainter *painter,
-        const QWidget *widget) const override
-    {
-        if (element == PE_IndicatorDockWidgetResizeHandle) {
-            drawSeparator(option->rect, painter);
-        } else {
-            QProxyStyle::drawPrimitive(element, option, painter, widget);
-        }
-    }
-
-private:
-    static void drawSeparator(const QRect &area, QPainter *painter)
-    {
-        const Palette &palette = Theme::instance()->palette();
-        painter->fillRect(area, palette.window);
-        QRect line = area;
-        if (area.width() < area.height()) {
-            line.setLeft(area.center().x());
-            line.setWidth(1);
-        } else {
-            line.setTop(area.center().y());
-            line.setHeight(1);
-        }
-        painter->fillRect(line, palette.border);
-    }
 };
 
 /// What the words of the style sheet stand for.
@@ -138,6 +92,14 @@ QList<std::pair<QString, QString>> vocabulary()
         {u"@onAccent"_s, palette.onAccent.name()},
         {u"@accentSoft"_s, palette.accentSoft.name()},
         {u"@accentText"_s, palette.accentText.name()},
+        {u"@canvas"_s, palette.canvas.name()},
+        {u"@ok"_s, palette.ok.name()},
+        {u"@warning"_s, palette.warning.name()},
+        {u"@pending"_s, palette.pending.name()},
+        {u"@pendingSoft"_s, DiagramColors(theme.isDark()).tint(CanvasLook::Hue::Violet).name()},
+        {u"@chosen"_s, (theme.isDark() ? palette.border : palette.surface).name()},
+        {u"@large"_s, QString::number(theme.textSize() + 2)},
+        {u"@huge"_s, QString::number(theme.textSize() * 3 / 2)},
         {u"@error"_s, palette.error.name()},
         {u"@added"_s, palette.added.name()},
         {u"@removed"_s, palette.removed.name()},

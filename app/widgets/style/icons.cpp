@@ -41,12 +41,14 @@ QColor colorOf(IconTint tint)
 class GlyphEngine : public QIconEngine
 {
 public:
-    GlyphEngine(QString name, IconTint tint)
+    /// With a valid `tile`, the glyph is white on a square of that colour.
+    GlyphEngine(QString name, IconTint tint, const QColor &tile = {})
         : m_name(std::move(name))
         , m_tint(tint)
+        , m_tile(tile)
     { }
 
-    QIconEngine *clone() const override { return new GlyphEngine(m_name, m_tint); }
+    QIconEngine *clone() const override { return new GlyphEngine(m_name, m_tint, m_tile); }
 
     void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State state) override
     {
@@ -64,12 +66,15 @@ public:
     {
         const QColor color = mode == QIcon::Disabled ? colorOf(IconTint::Muted) : colorOf(m_tint);
         const QSize pixels = size * scale;
-        const QString key = u"castello-%1-%2-%3x%4"_s.arg(m_name, color.name())
-                                .arg(pixels.width())
-                                .arg(pixels.height());
+        const QString key
+            = u"castello-%1-%2-%3x%4"_s
+                  .arg(m_name, m_tile.isValid() ? u"tile"_s + m_tile.name() : color.name())
+                  .arg(pixels.width())
+                  .arg(pixels.height());
         QPixmap drawn;
         if (!QPixmapCache::find(key, &drawn)) {
-            drawn = QPixmap::fromImage(glyphImage(m_name, color, pixels));
+            drawn = m_tile.isValid() ? drawTile(pixels)
+                                     : QPixmap::fromImage(glyphImage(m_name, color, pixels));
             QPixmapCache::insert(key, drawn);
         }
         drawn.setDevicePixelRatio(scale);
@@ -77,8 +82,25 @@ public:
     }
 
 private:
+    [[nodiscard]] QPixmap drawTile(const QSize &pixels) const
+    {
+        QPixmap tile(pixels);
+        tile.fill(Qt::transparent);
+        QPainter painter(&tile);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(m_tile);
+        const int side = pixels.height();
+        painter.drawRoundedRect(0, 0, side, side, side / 4.0, side / 4.0);
+        const int inset = side / 5;
+        painter.drawImage(
+            inset, inset, glyphImage(m_name, Qt::white, QSize(side - 2 * inset, side - 2 * inset)));
+        return tile;
+    }
+
     QString m_name;
     IconTint m_tint;
+    QColor m_tile;
 };
 
 } // namespace
@@ -86,6 +108,11 @@ private:
 QIcon icon(const QString &name, IconTint tint)
 {
     return QIcon(new GlyphEngine(name, tint));
+}
+
+QIcon tileIcon(const QString &name, const QColor &color)
+{
+    return QIcon(new GlyphEngine(name, IconTint::Text, color));
 }
 
 } // namespace castello

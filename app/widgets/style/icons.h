@@ -14,4 +14,7 @@ enum class IconTint { Text, Muted, Accent, OnAccent, Ok, Warning, Error };
 /// moment it is drawn: nothing is to be done when the scheme changes. Precondition: it exists.
 [[nodiscard]] QIcon icon(const QString &name, IconTint tint = IconTint::Text);
 
+/// A white glyph on a coloured rounded square, as items have it on the canvas.
+[[nodiscard]] QIcon tileIcon(const QString &name, const QColor &color);
+
 } // namespace castello

@@ -3,8 +3,7 @@
 #include "app/window/commandpalette/commandmodel.h"
 
 #include "app/window/commandpalette/fuzzymatch.h"
-
-#include <QDockWidget>
+#include "app/window/commands/counterparts.h"
 
 #include <algorithm>
 
@@ -32,6 +31,18 @@ std::optional<int> scoreOf(const QAction *action, const QString &typed)
 {
     const QString text = plainText(action);
     if (!text.startsWith(typed, Qt::CaseInsensitive)) {
+        const QStringList words = typed.size() < 3 || isDrastic(action)
+            ? QStringList()
+            : searchWordsOf(action->objectName());
+        if (words.contains(typed, Qt::CaseInsensitive)) {
+            return kWholeWords;
+        }
+        const bool beginsWord = std::ranges::any_of(words, [&typed](const QString &word) {
+            return (u' ' + word).contains(u' ' + typed, Qt::CaseInsensitive);
+        });
+        if (beginsWord && !fuzzyScore(typed, text)) {
+            return 0;
+        }
         const bool hasWord = text.split(u' ').contains(typed, Qt::CaseInsensitive);
         return isDrastic(action) ? std::nullopt : fuzzyScore(typed, text).transform([&](int score) {
             return score + (hasWord ? kWholeWords : 0);
@@ -69,8 +80,8 @@ void CommandModel::search(const QString &typed)
         m_actions->actions() + (typed.isEmpty() ? QList<QAction *>() : m_findables)) {
         const auto score = scoreOf(action, typed.trimmed());
         // Who types a panel's name wants to see it.
-        const bool hidesAPanel = !typed.isEmpty() && action->isChecked()
-            && qobject_cast<QDockWidget *>(action->parent());
+        const bool hidesAPanel
+            = !typed.isEmpty() && action->isChecked() && action->property("togglesPanel").toBool();
         if (score && action->isVisible() && !hidesAPanel) {
             const qsizetype age = m_actions->recent().indexOf(action);
             hits.append({action, *score, age < 0 ? m_actions->recent().size() : age});

@@ -27,7 +27,8 @@ DiagramCommands::DiagramCommands(
     m_hideAddresses->setCheckable(true);
     describe(m_hideAddresses,
         tr("Leaves addresses and the names of hosts and repositories out of exported diagrams"));
-    QAction *save = actions->add(u"diagram.export"_s, tr("&Export…"), Qt::CTRL | Qt::Key_E);
+    QAction *save
+        = actions->add(u"diagram.export"_s, tr("&Export the diagram…"), Qt::CTRL | Qt::Key_E);
     describe(save, tr("Saves the diagram as SVG, PNG or PDF"));
     connect(save, &QAction::triggered, this, &DiagramCommands::askForFile);
     QAction *copy

@@ -16,7 +16,6 @@ void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *
         QAction *action = actions->add(QStringLiteral("drill.") + stableName(kind), text);
         describe(action, purpose);
         QObject::connect(action, &QAction::triggered, workbench, [=] {
-            workbench->reveal(QStringLiteral("health"));
             workbench->reveal(QStringLiteral("drills"));
             workbench->findChild<DrillPanel *>()->begin(
                 kind, workspace->monitor.subject().value_or(HealthItem()).name);

@@ -3,11 +3,15 @@
 #include "app/window/commands/operationcommands.h"
 
 #include "app/widgets/confirmation.h"
+#include "app/widgets/formdialog.h"
 #include "app/widgets/messagearea.h"
 #include "app/window/actionregistry.h"
+#include "app/window/commands/jobcommands.h"
 #include "app/workspace.h"
 #include "backends/engine/operations/takeback.h"
+#include "model/health/rootcauses.h"
 
+#include <QComboBox>
 #include <QInputDialog>
 
 namespace castello {
@@ -76,6 +80,15 @@ OperationCommands::OperationCommands(
 
 void OperationCommands::whenIdle(const std::function<void()> &next)
 {
+    if (std::ranges::any_of(m_parent->findChildren<JobCommands *>(), &JobCommands::isChanging)) {
+        confirm(m_parent,
+            {u"leaveOperation"_s,
+                tr("An operation is still running. Close anyway?"),
+                tr("The cluster stays as it is now until you start the operation again."),
+                tr("&Stop and close")},
+            next);
+        return;
+    }
     if (m_performed.isEmpty()) {
         next();
         return;
@@ -111,8 +124,8 @@ void OperationCommands::followSubject()
         need(kind, isMachine, tr("Select a machine first"));
     }
     need(Kind::Restore,
-        subject && subject->kind == HealthKind::Volume && subject->type.isEmpty(),
-        tr("Select a volume in Health"));
+        m_workspace->session.castle().components.longhorn.has_value(),
+        tr("The castle has no Longhorn volumes"));
     need(Kind::Scale,
         hasReplicas,
         tr("Select an application, or a Deployment or StatefulSet in Health"));
@@ -122,11 +135,14 @@ void OperationCommands::begin(Operation::Kind kind)
 {
     const auto subject = m_workspace->monitor.subject();
     const auto site = m_workspace->access.livingSite();
-    if (!subject || !end(site.transform([](const SiteRequest &) { }))) {
+    if (!end(site.transform([](const SiteRequest &) { }))) {
         return;
     }
     if (kind == Operation::Kind::Restore) {
-        askForBackup(*site, subject->name);
+        askForVolume(*site);
+        return;
+    }
+    if (!subject) {
         return;
     }
     const Operation operation {
@@ -146,6 +162,28 @@ void OperationCommands::begin(Operation::Kind kind)
         plan(*site, {kind, operation.target, replicas});
     });
     dialog->open();
+}
+
+void OperationCommands::askForVolume(const SiteRequest &site)
+{
+    const QStringList volumes = backupSummaryOf(m_workspace->monitor.health()->items()).volumes;
+    if (const auto subject = m_workspace->monitor.subject();
+        subject && subject->kind == HealthKind::Volume && volumes.contains(subject->name)) {
+        askForBackup(site, subject->name);
+    } else if (volumes.isEmpty()) {
+        end(failure(ErrorCode::NotFound, tr("The castle has no Longhorn volumes")));
+    } else {
+        auto *dialog = new FormDialog(m_parent,
+            u"volumeQuestion"_s,
+            tr("Restore a backup"),
+            tr("The next step lists the volume's backups."),
+            tr("Next"));
+        const QComboBox *volume = dialog->addChoice(u"restoredVolume"_s, u"PVC"_s, volumes);
+        connect(dialog, &QDialog::accepted, this, [=, this] {
+            askForBackup(site, volume->currentText());
+        });
+        dialog->open();
+    }
 }
 
 void OperationCommands::askForBackup(const SiteRequest &site, const QString &claim)

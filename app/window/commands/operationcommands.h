@@ -29,6 +29,7 @@ public:
 private:
     void followSubject();
     void begin(Operation::Kind kind);
+    void askForVolume(const SiteRequest &site);
     void askForBackup(const SiteRequest &site, const QString &claim);
     void plan(const SiteRequest &site, const Operation &operation);
     void perform(const SiteRequest &site, const Operation &operation, const OperationPlan &agreed);

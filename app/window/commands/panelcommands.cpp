@@ -6,8 +6,6 @@
 #include "app/window/workbench.h"
 
 #include <QApplication>
-#include <QDockWidget>
-#include <QLabel>
 
 #include <algorithm>
 
@@ -15,11 +13,10 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-PanelCommands::PanelCommands(
-    Workbench *workbench, const QList<QWidget *> &around, ActionRegistry *actions)
+PanelCommands::PanelCommands(Workbench *workbench, ActionRegistry *actions)
     : QObject(workbench)
     , m_workbench(workbench)
-    , m_around(around)
+
 {
     const auto add = [this, actions](const QString &id,
                          const QString &text,
@@ -47,24 +44,57 @@ PanelCommands::PanelCommands(
         {u"drills"_s, Qt::Key_D}};
     int number = 0; // 0 is the canvas
     for (const QString &panel : QStringList {u"canvas"_s} + workbench->panelIds()) {
-        const auto *dock = workbench->findChild<QDockWidget *>(panel, Qt::FindDirectChildrenOnly);
-        const QString title = dock == nullptr ? tr("Canvas") : dock->windowTitle();
+        const QString title = workbench->titleOf(panel);
         add(u"go."_s + panel,
             tr("Go to %1", "a panel").arg(title),
             tr("Shows the panel %1 and moves the keyboard there").arg(title),
             letters.contains(panel) ? Qt::CTRL | Qt::SHIFT | letters[panel]
                                     : Qt::ALT | Qt::Key(Qt::Key_0 + number++),
             [this, panel] { m_workbench->goTo(panel); });
-        if (auto *caption
-            = dock == nullptr ? nullptr : qobject_cast<QLabel *>(dock->titleBarWidget())) {
-            const QAction *go = actions->action(u"go."_s + panel);
-            const auto showKey = [caption, go, title] {
-                caption->setText(
-                    u"%1   %2"_s.arg(title, go->shortcut().toString(QKeySequence::NativeText)));
-            };
-            showKey();
-            connect(go, &QAction::changed, caption, showKey);
-        }
+    }
+    addToggles(actions);
+    const auto addMode = [&](const QString &id,
+                             Workbench::Mode mode,
+                             const QString &text,
+                             const QString &purpose,
+                             Qt::Key key) {
+        add(id, text, purpose, Qt::CTRL | key, [workbench, mode] { workbench->setMode(mode); });
+    };
+    addMode(u"mode.design"_s,
+        Workbench::Mode::Design,
+        tr("Design"),
+        tr("Shows the canvas with the palette and the inspector"),
+        Qt::Key_2);
+    addMode(u"mode.code"_s,
+        Workbench::Mode::Code,
+        tr("Code"),
+        tr("Shows the castle file and the generated files"),
+        Qt::Key_3);
+    addMode(u"mode.operate"_s,
+        Workbench::Mode::Operate,
+        tr("Operate"),
+        tr("Shows health, logs, usage and backups of the running cluster"),
+        Qt::Key_4);
+    add(u"view.fold"_s,
+        tr("Activity"),
+        tr("Opens or closes Problems, Plan, Run and History"),
+        Qt::CTRL | Qt::Key_J,
+        [workbench] { workbench->toggleActivity(); });
+}
+
+void PanelCommands::addToggles(ActionRegistry *actions)
+{
+    for (const QString &id : Workbench::panelIds()) {
+        const QString title = m_workbench->titleOf(id);
+        QAction *toggle = actions->add(
+            u"view."_s + id, title, tr("Shows or hides the panel %1").arg(title), this, [this, id] {
+                m_workbench->isShown(id) ? m_workbench->conceal(id) : m_workbench->reveal(id);
+            });
+        toggle->setCheckable(true);
+        toggle->setProperty("togglesPanel", true);
+        const auto follow = [this, toggle, id] { toggle->setChecked(m_workbench->isShown(id)); };
+        follow();
+        connect(m_workbench, &Workbench::arranged, this, follow);
     }
 }
 
@@ -80,7 +110,7 @@ QStringList PanelCommands::ids() const
 void PanelCommands::step(int direction)
 {
     QList<QWidget *> areas = m_workbench->areas();
-    std::ranges::copy_if(m_around, std::back_inserter(areas), isInSight);
+    std::ranges::copy_if(m_around, std::back_inserter(areas), &QWidget::isVisible);
     const QWidget *focus = QApplication::focusWidget();
     const auto here = std::ranges::find_if(areas, [focus](const QWidget *area) {
         return focus != nullptr && (area == focus || area->isAncestorOf(focus));

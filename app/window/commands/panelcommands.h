@@ -17,14 +17,17 @@ class PanelCommands : public QObject
 {
     Q_OBJECT
 public:
-    /// `around`: what stands around the workbench and takes its turn too, the toolbar for one.
-    /// All must outlive it.
-    PanelCommands(Workbench *workbench, const QList<QWidget *> &around, ActionRegistry *actions);
+    /// Both must outlive it.
+    PanelCommands(Workbench *workbench, ActionRegistry *actions);
 
     /// In the order of the menu; an empty id is a separator.
     [[nodiscard]] QStringList ids() const;
 
+    /// The parts of the window outside the workbench, which F6 also visits.
+    void setSurroundings(const QList<QWidget *> &around) { m_around = around; }
+
 private:
+    void addToggles(ActionRegistry *actions);
     void step(int direction);
 
     Workbench *m_workbench;

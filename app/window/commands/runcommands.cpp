@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/runcommands.h"
 
-#include "app/run/consentdialog.h"
+#include "app/panels/review/reviewsheet.h"
 #include "app/run/portdialog.h"
 #include "app/widgets/confirmation.h"
+#include "app/widgets/formdialog.h"
 #include "model/validate/obstacles.h"
 
 #include <QInputDialog>
@@ -79,7 +80,7 @@ void RunCommands::addCommands()
             run->makePlan(Plan::Purpose::Deploy);
         });
     add(u"run.deploy"_s,
-        tr("&Deploy"),
+        tr("&Deploy…"),
         tr("Plans, asks, and deploys the castle as drawn"),
         Qt::Key_F9,
         [run] { run->deploy(); });
@@ -147,7 +148,7 @@ void RunCommands::followState()
                                                : QString());
     setObstacle(m_actions->action(u"run.resetLab"_s),
         run.isBusy()                             ? tr("Wait for the current run to end, or stop it")
-            : run.access().place() != Place::Lab ? tr("Choose the lab as provider first")
+            : run.access().place() != Place::Lab ? tr("Choose the lab as the target first")
             : !run.isLabThere()                  ? tr("No lab runs; a rehearsal starts it")
                                                  : QString());
     setObstacle(m_actions->action(u"castle.port"_s),
@@ -183,14 +184,11 @@ void RunCommands::introduce(const Plan &plan)
 
 void RunCommands::askForConsent(const Plan &plan)
 {
-    Q_EMIT panelWanted(u"plan"_s);
     const RunController &run = m_workspace->run;
-    auto *dialog = new ConsentDialog(plan,
-        m_workspace->access.castle(),
-        run.access().place(),
-        run.access().clockFactor(),
-        m_window);
+    auto *dialog = new ReviewSheet(
+        plan, run.impactBasis(), run.access().place(), run.access().clockFactor(), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &ReviewSheet::diffWanted, this, &RunCommands::diffWanted);
     connect(dialog, &QDialog::accepted, this, [this, dialog, plan] {
         LiveState &live = m_workspace->live;
         if (dialog->plan() != plan && live.isPlanCurrent() && live.plan() == plan) {
@@ -226,19 +224,29 @@ void RunCommands::askToResetLab()
         [this] { m_workspace->run.resetLab(); });
 }
 
-void RunCommands::askForPassphrase()
+void RunCommands::askForPassphrase(bool isNewFile)
 {
-    auto *dialog = new QInputDialog(m_window);
-    dialog->setObjectName(u"passphraseDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Key file"));
-    dialog->setLabelText(tr("The credentials are in an encrypted file. Its passphrase:"));
-    dialog->setTextEchoMode(QLineEdit::Password);
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &text) {
-        m_workspace->access.passphrase.answer(Secret(text.toUtf8()));
+    auto *dialog = new FormDialog(m_window,
+        u"passphraseDialog"_s,
+        isNewFile ? tr("Create the passphrase file") : tr("Unlock the passphrase file"),
+        isNewFile ? tr("Your secrets are stored in one encrypted file. Nobody can recover them "
+                       "without this passphrase.")
+                  : tr("Your secrets are stored in an encrypted file."),
+        isNewFile ? tr("Create") : tr("Unlock"));
+    const QLineEdit *first = dialog->addSecretField(u"passphrase"_s, tr("Passphrase"));
+    const QLineEdit *second = isNewFile
+        ? dialog->addSecretField(u"passphraseAgain"_s, tr("Repeat the passphrase"))
+        : first;
+    dialog->setCheck([first, second] {
+        return first->text().isEmpty()        ? tr("Enter a passphrase.")
+            : first->text() != second->text() ? tr("The two passphrases differ.")
+                                              : QString();
     });
-    connect(
-        dialog, &QDialog::rejected, this, [this] { m_workspace->access.passphrase.answer({}); });
+    connect(dialog, &QDialog::finished, this, [this, first](int result) {
+        m_workspace->access.passphrase.answer(result == QDialog::Accepted
+                ? std::optional(Secret(first->text().toUtf8()))
+                : std::nullopt);
+    });
     dialog->open();
 }
 

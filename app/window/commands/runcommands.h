@@ -30,6 +30,8 @@ Q_SIGNALS:
     void panelWanted(const QString &id);
     /// The problems were asked for: the keyboard should go there.
     void problemsWanted();
+    /// The changed file of an item shall be shown.
+    void diffWanted(const QString &item);
 
 private:
     void addCommands();
@@ -41,7 +43,7 @@ private:
     void askForConsent(const Plan &plan);
     void askToResetLab();
     void askToReplaceRehearsal();
-    void askForPassphrase();
+    void askForPassphrase(bool isNewFile);
     void askForCode(const QString &user, const QString &server);
     void continueWhenIdle(const std::function<void()> &next);
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/subjectcommands.h"
 
+#include "app/window/commands/counterparts.h"
 #include "app/workspace.h"
 #include "model/edit/itempath.h"
 
@@ -35,6 +36,31 @@ QStringList subjectCommandIds(const Workspace &workspace)
     add(is(HealthKind::Volume) && subject->type.isEmpty(), u"cluster.restore"_s);
     add(isLab && is(HealthKind::Host), u"drill.power-cut drill.dhcp"_s);
     add(isLab && is(HealthKind::Machine), u"drill.crash drill.full-disk"_s);
+    return ids;
+}
+
+QStringList remedyCommandIds(const Workspace &workspace, const HealthItem &item)
+{
+    QStringList ids;
+    if (const auto &command = item.diagnosis.remedy.command) {
+        ids << counterpartOf(*command);
+    }
+    if (item.kind == HealthKind::Machine && item.state == HealthState::Suspended) {
+        ids << u"cluster.uncordon"_s;
+    } else if (item.kind == HealthKind::Machine && item.state == HealthState::Failed) {
+        ids << (item.reason == u"Gone" ? u"run.deploy"_s : u"cluster.restart"_s)
+            << u"cluster.outOfService"_s;
+    } else if (item.kind == HealthKind::Volume && item.type.isEmpty()
+        && item.state == HealthState::Failed) {
+        ids << u"cluster.restore"_s;
+    } else if (item.kind == HealthKind::Provider && workspace.access.place() != Place::Lab) {
+        ids << u"castle.setup"_s;
+    }
+    if (!ids.contains(u"go.logs")) {
+        ids << (item.logs.isEmpty() ? u"go.events"_s : u"cluster.log"_s);
+    }
+    ids.removeAll(u"go.health");
+    ids.removeDuplicates();
     return ids;
 }
 

@@ -31,6 +31,7 @@ VersionsCommand::VersionsCommand(
     : QObject(parent)
     , m_workspace(workspace)
     , m_messages(messages)
+    , m_inspect(actions->action(u"go.inspector"_s))
     , m_job(&workspace->run)
 {
     QAction *action = actions->add(u"castle.versions"_s, tr("Check for ne&wer versions"));
@@ -68,7 +69,10 @@ void VersionsCommand::end(const Result<QStringList> &lines)
     m_messages->post({kVersionsMessage,
         lines ? Message::Kind::Success : Message::Kind::Error,
         lines ? lines->join(u' ') : lines.error().toString(),
-        {}});
+        {{u"editVersions"_s, tr("Edit the versions"), [this] {
+              m_workspace->selection.clear();
+              m_inspect->trigger();
+          }}}});
     Q_EMIT m_workspace->run.offersChanged();
 }
 

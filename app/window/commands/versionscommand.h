@@ -4,6 +4,8 @@
 
 #include "app/run/sidejob.h"
 
+#include <QAction>
+
 namespace castello {
 
 class ActionRegistry;
@@ -25,6 +27,7 @@ private:
 
     Workspace *m_workspace;
     MessageArea *m_messages;
+    QAction *m_inspect;
     SideJob m_job;
 };
 

@@ -63,6 +63,9 @@ public:
     /// The sample was saved as a castle, which keeps that identity: the next one gets another.
     void forgetSampleId();
 
+    [[nodiscard]] bool showsMenuBar() const { return m_file.value("menuBar").toBool(); }
+    void setShowsMenuBar(bool isShown) { m_file.setValue("menuBar", isShown); }
+
     [[nodiscard]] QByteArray geometry() const;
     [[nodiscard]] QByteArray dockLayout() const;
     void setWindow(const QByteArray &geometry, const QByteArray &dockLayout);

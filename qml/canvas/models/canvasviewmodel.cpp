@@ -171,11 +171,7 @@ void CanvasViewModel::click(const QString &key, Qt::KeyboardModifiers modifiers)
     const QString path = item == nullptr ? QString() : item->path;
     const bool adds = modifiers.testAnyFlags(Qt::ControlModifier | Qt::ShiftModifier);
     if (!adds) {
-        const bool isUnwell = m_live->troubleOf(path).has_value();
         m_selection->select(path);
-        if (isUnwell) {
-            Q_EMIT healthWanted();
-        }
     } else if (!path.isEmpty()) {
         m_selection->toggle(path);
     }

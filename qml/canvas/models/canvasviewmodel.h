@@ -156,6 +156,7 @@ Q_SIGNALS:
     /// The empty canvas was asked for the hosts of a real provider.
     void providerWanted();
     /// The canvas of a text that cannot be read was asked where it is wrong.
+    void discardWanted(); ///< of a pending edit
     void problemsWanted();
     /// Something that is not well was clicked, or their count.
     void healthWanted();

@@ -90,7 +90,7 @@ QList<PaletteEntry> paletteEntries()
         {PaletteKind::Chart,
             u"chart"_s,
             u"chart"_s,
-            Text::tr("Chart"),
+            Text::tr("Other Helm chart"),
             Text::tr("Any Helm chart, with its values."),
             kService},
         {PaletteKind::Gateway,
@@ -131,6 +131,30 @@ QList<PaletteEntry> paletteEntries()
             Text::tr("A region where the same castle can be deployed, beside the one at home or in "
                      "its place."),
             kService},
+        {PaletteKind::Blog,
+            u"blog"_s,
+            u"page"_s,
+            Text::tr("Hugo blog"),
+            Text::tr("A static site. Flux runs the newest image that its repository builds."),
+            kService},
+        {PaletteKind::CloudNativePg,
+            u"cloudNativePg"_s,
+            u"chart"_s,
+            u"CloudNativePG"_s,
+            Text::tr("An operator for PostgreSQL databases."),
+            kService},
+        {PaletteKind::Headlamp,
+            u"headlamp"_s,
+            u"chart"_s,
+            u"Headlamp"_s,
+            Text::tr("A web dashboard for Kubernetes."),
+            kService},
+        {PaletteKind::Reloader,
+            u"reloader"_s,
+            u"chart"_s,
+            u"Reloader"_s,
+            Text::tr("Restarts annotated workloads when their ConfigMaps or Secrets change."),
+            kService},
         {PaletteKind::Note,
             u"note"_s,
             u"note"_s,
@@ -151,6 +175,20 @@ PaletteEntry paletteEntry(PaletteKind kind)
 {
     const QList<PaletteEntry> entries = paletteEntries();
     return *std::ranges::find(entries, kind, &PaletteEntry::kind);
+}
+
+QList<PaletteGroup> paletteGroups()
+{
+    using enum PaletteKind;
+    return {
+        {Text::tr("Machines"), {Host, ControlPlanes, Workers, Cloud}},
+        {Text::tr("Network"), {Network, LoadBalancer, Ingress, Certificates, Gateway}},
+        {Text::tr("Storage"), {Longhorn, Backups}},
+        {Text::tr("GitOps and apps"), {Flux, Repository, Blog, App}},
+        {Text::tr("Helm charts"), {CloudNativePg, Headlamp, Reloader, Chart}},
+        {Text::tr("Monitoring"), {Metrics, Monitoring, Alerts}},
+        {Text::tr("Drawing"), {Note, Frame}},
+    };
 }
 
 } // namespace castello

@@ -19,7 +19,14 @@ struct PaletteEntry
     QSizeF ghost; ///< scene units: about the size of the new item
 };
 
-/// In the order of the palette.
+struct PaletteGroup
+{
+    QString title; ///< translated
+    QList<PaletteKind> kinds;
+};
+
+/// In the order of the palette. Every kind is in one group.
+[[nodiscard]] QList<PaletteGroup> paletteGroups();
 [[nodiscard]] QList<PaletteEntry> paletteEntries();
 [[nodiscard]] PaletteEntry paletteEntry(PaletteKind kind);
 

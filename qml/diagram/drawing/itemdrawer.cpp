@@ -65,7 +65,7 @@ void ItemDrawer::draw(const CanvasItem &item)
     case Shape::Network:
         return drawNetwork(item);
     case Shape::Endpoint:
-        return drawPill(item.area, item.title, item.hue);
+        return drawPill(item.area, m_options.zoom < 0.55 ? u"API"_s : item.title, item.hue);
     case Shape::Note:
         return drawNote(item);
     case Shape::Frame:
@@ -165,7 +165,8 @@ void ItemDrawer::drawCard(const CanvasItem &item)
     const bool isMarked = isTrouble(item.state) || look.tone == Tone::Pending || look.isDashed;
     m_surface.box(item.area,
         kCardRadius,
-        m_colors.card,
+        isTrouble(item.state) ? mixed(m_colors.card, m_colors.tone(look.tone), 0.08)
+                              : m_colors.card,
         {isMarked ? m_colors.tone(look.tone) : m_colors.border,
             isMarked ? 2.0 : 1.0,
             look.isDashed});
@@ -241,7 +242,8 @@ void ItemDrawer::drawHost(const CanvasItem &item)
     const bool isUnwell = isTrouble(item.state);
     m_surface.box(item.area,
         kPanelRadius,
-        m_colors.panel,
+        isUnwell ? mixed(m_colors.panel, m_colors.tone(lookOf(item.state).tone), 0.12)
+                 : m_colors.panel,
         {isUnwell ? m_colors.tone(lookOf(item.state).tone) : m_colors.border,
             isUnwell ? 2.0 : 1.0,
             item.path.isEmpty()});

@@ -161,9 +161,14 @@ void ScreenReader::check()
 void ScreenReader::everythingSaysWhatItIs()
 {
     check();
-    for (const QString &name : {u"Validate"_s, u"Plan"_s, u"Deploy"_s, u"Destroy…"_s}) {
+    for (const QString &name : {u"Search…"_s, u"Deploy…"_s, u"Open the checklist"_s}) {
         QVERIFY(seen(name, u"push button"_s).is(BusState::Focusable));
     }
+    press(u"Code"_s, u"check box"_s);
+    (void)seen(u"Text of the castle"_s, {});
+    check();
+    press(u"Design"_s, u"check box"_s);
+    press(u"Activity"_s, u"push button"_s);
 }
 
 void ScreenReader::everyPanelSaysWhatItIs_data()
@@ -175,8 +180,9 @@ void ScreenReader::everyPanelSaysWhatItIs_data()
                               << u"No problems: this castle can be planned and deployed."_s;
     QTest::newRow("history") << u"History"_s << u"No run yet"_s;
     QTest::newRow("plan") << u"Plan"_s << u"Not planned yet"_s;
-    QTest::newRow("text") << u"Text"_s << u"Text of the castle"_s;
-    QTest::newRow("preview") << u"Preview"_s << u"Text of the file"_s;
+    QTest::newRow("YAML") << u"YAML"_s << u"Text of the file"_s;
+    QTest::newRow("settings") << u"Settings"_s << u"Advanced"_s;
+    QTest::newRow("outline") << u"Outline"_s << u"homelab*"_s;
 }
 
 void ScreenReader::everyPanelSaysWhatItIs()
@@ -239,8 +245,15 @@ void ScreenReader::choosingAnItemShowsItsForm()
     QFETCH(const QString, field);
     press(item, u"list item"_s);
     QTRY_VERIFY_WITH_TIMEOUT(canBeFilledIn(m_bus, field), 20'000);
+    QHash<QString, bool> isSelected; // read once: each search walks the whole window
+    for (const BusObject &object : m_bus.everything()) {
+        if (object.role == "list item"_L1) {
+            isSelected[object.name] = object.is(BusState::Selected);
+        }
+    }
     for (const QString &name : itemsOf(m_castle)) {
-        QCOMPARE(seen(name, u"list item"_s).is(BusState::Selected), name == item);
+        QVERIFY2(isSelected.contains(name), qPrintable(name));
+        QCOMPARE(isSelected[name], name == item);
     }
     QVERIFY(seen(item + u'*', u"tree item"_s).is(BusState::Selected));
     check();
@@ -254,7 +267,7 @@ void ScreenReader::everyMenuSaysWhatItDoes_data()
     QTest::newRow("edit") << u"Edit"_s << u"Select all"_s;
     QTest::newRow("view") << u"View"_s << u"Reset layout"_s;
     QTest::newRow("castle") << u"Castle"_s << u"Validate"_s;
-    QTest::newRow("run") << u"Run"_s << u"Deploy"_s;
+    QTest::newRow("run") << u"Run"_s << u"Deploy…"_s;
     QTest::newRow("help") << u"Help"_s << u"About Castello"_s;
 }
 
@@ -271,6 +284,7 @@ void ScreenReader::everyMenuSaysWhatItDoes()
 void ScreenReader::menusSayWhatIsOnAndOff()
 {
     press(u"View"_s, u"menu item"_s);
+    press(u"Panels"_s, u"menu item"_s);
     const BusObject outline = seen(u"Outline"_s, u"menu item"_s);
     QVERIFY(outline.is(BusState::Checkable));
     QVERIFY(outline.is(BusState::Checked));
@@ -280,6 +294,7 @@ void ScreenReader::menusSayWhatIsOnAndOff()
     QVERIFY(!redo.is(BusState::Enabled));
     QVERIFY(!redo.is(BusState::Sensitive));
     press(u"Edit"_s, u"menu item"_s);
+    press(u"YAML"_s, u"page tab"_s);
     QVERIFY(!seen(u"Text of the file"_s, {}).is(BusState::Editable));
 }
 
@@ -310,7 +325,7 @@ void ScreenReader::dialogsSayWhatTheyAre()
 
 void ScreenReader::deploysAndHearsHowItEnds()
 {
-    press(u"Deploy"_s, u"push button"_s);
+    press(u"Deploy…"_s, u"push button"_s);
     (void)seen(u"Deploy %1?"_s.arg(m_castle.name), u"dialog"_s);
     check();
     const QList<BusObject> all = m_bus.everything();
@@ -330,6 +345,8 @@ void ScreenReader::deploysAndHearsHowItEnds()
     QVERIFY(seen(u"Worker worker-1"_s, u"list item"_s).description.contains("running"_L1));
     QVERIFY(m_bus.find(u"Healthy"_s, u"push button"_s, std::chrono::minutes(2)));
     press(u"Healthy"_s, u"push button"_s);
+    check();
+    press(u"All items"_s, u"check box"_s);
     (void)seen(u"worker-1, Machine, Healthy, *"_s, u"cell"_s);
     check();
     for (const auto &[panel, sign] : {std::pair(u"Logs"_s, u"Pause"_s),

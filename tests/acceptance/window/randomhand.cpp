@@ -5,6 +5,7 @@
 #include "app/panels/canvas/canvasview.h"
 #include "app/panels/text/showntext.h"
 #include "app/panels/text/texteditor.h"
+#include "app/window/workbench.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -53,6 +54,8 @@ RandomHand::Place RandomHand::edit()
         return Place::Text;
     }
     const auto place = Place(m_random.bounded(3));
+    m_driver->window().findChild<Workbench *>()->reveal(
+        place == Place::Text ? u"text"_s : u"inspector"_s);
     switch (place) {
     case Place::Canvas:
         editOnCanvas();

@@ -94,7 +94,7 @@ private Q_SLOTS:
         }
         connectItems(u"apps.wiki"_s, u"components.longhorn"_s);
         fill(u"linkMountPath"_s, u"/storage"_s);
-        m_driver->click(u"validateButton"_s);
+        m_driver->click(u"problemCount"_s);
         QTRY_VERIFY(m_driver->see(u"problemsFixAll"_s));
         m_driver->click(u"problemsFixAll"_s);
         QTRY_COMPARE(m_driver->errorCount(), 0);

@@ -84,6 +84,7 @@ void TestRandomEdits::begin(const QString &language)
     QCoreApplication::installTranslator(&m_translator);
     QLocale::setDefault(QLocale(language));
     m_driver = std::make_unique<WindowDriver>();
+    m_driver->window().resize(1366, 768);
     m_driver->window().findChild<Workbench *>()->reveal(u"text"_s);
     QTRY_VERIFY(m_driver->see(u"textEditor"_s));
 }
@@ -116,6 +117,7 @@ void TestRandomEdits::edit(int steps)
         const auto place = hand.edit();
         edits[place] += text != session.text() || layout != session.layout() ? 1 : 0;
     }
+    m_driver->window().findChild<Workbench *>()->reveal(u"canvas"_s);
     disconnect(record);
     for (const auto place :
         {RandomHand::Place::Canvas, RandomHand::Place::Inspector, RandomHand::Place::Text}) {

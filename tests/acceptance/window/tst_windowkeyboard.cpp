@@ -126,10 +126,10 @@ void TestWindowKeyboard::previewsTheConfigOfAMachine()
     QVERIFY(isOnCanvas());
     m_driver->key(Qt::Key_Escape);
     m_driver->tabToItem(u"groups.worker.machines.worker-1"_s);
+    m_driver->key(Qt::Key_8, Qt::AltModifier);
     QTRY_VERIFY2(m_driver->textOf(u"previewText"_s).contains("hostname: worker-1"_L1),
         qPrintable(m_driver->textOf(u"previewText"_s).left(300)));
     // And the other way: the next file in the tree is the next machine on the canvas.
-    m_driver->key(Qt::Key_8, Qt::AltModifier);
     m_driver->key(Qt::Key_Down);
     QTRY_COMPARE(workspace().selection.current(), u"groups.worker.machines.worker-2"_s);
     QTRY_VERIFY(m_driver->textOf(u"previewText"_s).contains("hostname: worker-2"_L1));

@@ -3,6 +3,7 @@
 // From an empty castle to a deployed one and back, with the mouse alone: only the castle's name,
 // which destroying asks for, is typed.
 #include "tests/acceptance/window/windowdriver.h"
+#include "tests/support/panels.h"
 #include "tests/support/timeouts.h"
 #include "tests/support/unplugging.h"
 
@@ -93,7 +94,7 @@ void TestWindowMouse::connectsMachinesToTheNetwork()
 void TestWindowMouse::mendsWhatIsMissing()
 {
     QVERIFY(m_driver->errorCount() > 0); // the endpoint, at least
-    m_driver->click(u"validateButton"_s);
+    m_driver->click(u"problemCount"_s);
     QTRY_VERIFY(m_driver->see(u"problemsFixAll"_s));
     m_driver->click(u"problemsFixAll"_s);
     QTRY_COMPARE(m_driver->errorCount(), 0);
@@ -105,9 +106,10 @@ void TestWindowMouse::previewsTheConfigOfAMachine()
     m_driver->clickOnCanvas(u"canvasItem.groups.worker.machines.worker-1"_s);
     QTRY_COMPARE(
         m_driver->window().workspace()->selection.current(), u"groups.worker.machines.worker-1"_s);
-    QTRY_VERIFY2(m_driver->textOf(u"previewText"_s).contains("hostname: worker-1"_L1),
-        qPrintable(m_driver->textOf(u"previewText"_s).left(300)));
-    QVERIFY(!m_driver->textOf(u"previewText"_s).contains("BEGIN"_L1));
+    clickTab(&m_driver->window(), "inspectorPagesTabs", "YAML");
+    QTRY_VERIFY2(m_driver->textOf(u"inspectorYaml"_s).contains("hostname: worker-1"_L1),
+        qPrintable(m_driver->textOf(u"inspectorYaml"_s).left(300)));
+    QVERIFY(!m_driver->textOf(u"inspectorYaml"_s).contains("BEGIN"_L1));
 }
 
 void TestWindowMouse::deploysToTheLab()
@@ -125,8 +127,10 @@ void TestWindowMouse::addsAWorker()
     m_driver->window().actionRegistry()->action(u"view.fit"_s)->trigger();
     m_driver->clickOnCanvas(u"more.worker"_s);
     QTRY_COMPARE(count(*m_driver, u"worker"), 4);
+    QCOMPARE(m_driver->textOf(u"pendingCount"_s), u"1"_s);
     m_driver->click(u"planButton"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(m_driver->textOf(u"planSum"_s).contains("1 to create"_L1), kLong);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        labelsIn(m_driver->see(u"deployOutlook"_s)).contains("1 to create"_L1), kLong);
     QCOMPARE(m_driver->machinesIn(ItemState::Planned), 1);
     m_driver->click(u"deployButton"_s);
     QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentGo"_s), kLong);
@@ -153,6 +157,7 @@ void TestWindowMouse::theCommandLineAgrees()
 
 void TestWindowMouse::destroysIt()
 {
+    m_driver->click(u"mode.operate"_s);
     m_driver->click(u"destroyButton"_s);
     QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentLosses"_s), kLong);
     m_driver->click(u"consentGo"_s);

@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-#include "app/run/consentdialog.h"
+#include "app/panels/review/reviewsheet.h"
 #include "app/widgets/style/appstyle.h"
 #include "model/plan/plandraft.h"
+#include "tests/support/panels.h"
 #include "tests/support/says.h"
 
 #include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QPushButton>
 #include <QScreen>
 #include <QSignalSpy>
@@ -54,7 +54,8 @@ private Q_SLOTS:
 
 void TestConsentDialog::deployIsAYesAway()
 {
-    ConsentDialog dialog(planWith(Plan::Purpose::Deploy, Action::Create), Castle(), Place::Lab, 20);
+    ReviewSheet dialog(
+        planWith(Plan::Purpose::Deploy, Action::Create), ImpactBasis(), Place::Lab, 20);
     QSignalSpy accepted(&dialog, &QDialog::accepted);
     dialog.open();
     QVERIFY(dialog.findChild<QLineEdit *>(u"consentName"_s) == nullptr);
@@ -70,14 +71,13 @@ void TestConsentDialog::deployIsAYesAway()
 
 void TestConsentDialog::destroyWantsTheName()
 {
-    ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Providers, 1);
+    ReviewSheet dialog(
+        planWith(Plan::Purpose::Destroy, Action::Delete), ImpactBasis(), Place::Providers, 1);
     dialog.open();
     auto *go = dialog.findChild<QPushButton *>(u"consentGo"_s);
     auto *name = dialog.findChild<QLineEdit *>(u"consentName"_s);
-    auto *losses = dialog.findChild<QListWidget *>(u"consentLosses"_s);
-    QCOMPARE(losses->count(), 1);
-    QVERIFY(losses->item(0)->text().contains(u"disk of 100GiB"_s));
+    CASTELLO_SAYS(
+        test::labelsIn(dialog.findChild<QWidget *>(u"consentLosses"_s)), u"disk of 100GiB");
     QVERIFY(!go->isEnabled());
     for (const QString &wrong : {u"tazla"_s, u"Tazlab"_s, u"tazlab "_s}) {
         name->setText(wrong);
@@ -89,13 +89,12 @@ void TestConsentDialog::destroyWantsTheName()
 
 void TestConsentDialog::inTheLabNothingIsTyped()
 {
-    const ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Lab, 20);
+    const ReviewSheet dialog(
+        planWith(Plan::Purpose::Destroy, Action::Delete), ImpactBasis(), Place::Lab, 20);
     QVERIFY(dialog.findChild<QPushButton *>(u"consentGo"_s)->isEnabled());
     QVERIFY(dialog.findChild<QLabel *>(u"consentPlace"_s)->text().contains(u"Git are simulated"));
-    QVERIFY(dialog.findChild<QLabel *>(u"consentSum"_s)
-            ->text()
-            .contains(u"Data: the disks of 1 machine"));
+    QVERIFY(
+        dialog.findChild<QLabel *>(u"impact.data"_s)->text().contains(u"The disks of 1 machine"));
 }
 
 void TestConsentDialog::everyLossCanBeRead()
@@ -105,13 +104,14 @@ void TestConsentDialog::everyLossCanBeRead()
         = {u"disk of 100GiB"_s, u"data disk of 500GiB"_s, u"cloud-init volume"_s, u"pool member"_s};
     plan.machines.append(plan.machines.first());
     plan.machines.append(plan.machines.first());
-    ConsentDialog dialog(plan, Castle(), Place::Lab, 20);
+    ReviewSheet dialog(plan, ImpactBasis(), Place::Lab, 20);
     dialog.open();
     QVERIFY(QTest::qWaitForWindowExposed(&dialog));
-    const auto *losses = dialog.findChild<QListWidget *>(u"consentLosses"_s);
-    const QRect last = losses->visualItemRect(losses->item(losses->count() - 1));
-    QVERIFY2(losses->viewport()->rect().contains(last),
-        qPrintable(u"%1 of %2"_s.arg(last.bottom()).arg(losses->viewport()->height())));
+    for (const QLabel *label :
+        dialog.findChild<QWidget *>(u"consentLosses"_s)->findChildren<QLabel *>()) {
+        QCOMPARE_GE(label->height(), label->heightForWidth(label->width()));
+        QCOMPARE(label->visibleRegion().boundingRect(), label->rect());
+    }
 }
 
 void TestConsentDialog::tellsWhatBecomesOfEachVolume()
@@ -120,14 +120,15 @@ void TestConsentDialog::tellsWhatBecomesOfEachVolume()
     plan.steps.append(makeStep(StepKind::BackUpVolumes, plan.castleName));
     plan.volumes
         = QList<VolumeChange>(40, {u"shop/data"_s, qint64(2) << 30, VolumeChange::Fate::BackedUp});
-    ConsentDialog dialog(plan, Castle(), Place::Providers, 1);
-    QVERIFY(dialog.sizeHint().height() <= dialog.screen()->availableGeometry().height());
-    const auto *volumes = dialog.findChild<QListWidget *>(u"consentVolumes"_s);
-    CASTELLO_SAYS(volumes->item(39)->text(), u"shop/data: 2GiB, is backed up");
+    ReviewSheet dialog(plan, ImpactBasis(), Place::Providers, 1);
+    QVERIFY(dialog.height() <= dialog.screen()->availableGeometry().height());
+    dialog.open();
+    QCOMPARE(test::labelsIn(&dialog).count(u"shop/data\n2GiB, is backed up"), 40);
 
     auto *waiver = dialog.findChild<QCheckBox *>(u"consentWithoutData"_s);
     waiver->click();
-    CASTELLO_SAYS(volumes->item(39)->text(), u"is lost");
+    QTRY_COMPARE(test::labelsIn(&dialog).count(u"2GiB, has no backup and is lost"), 40);
+    CASTELLO_SAYS(test::labelsIn(&dialog), u"lose data");
     QVERIFY(dialog.plan().steps.last().kind == StepKind::ListVolumes);
     waiver->click();
     QVERIFY(dialog.plan() == plan);
@@ -138,22 +139,22 @@ void TestConsentDialog::manyLossesLeaveTheButtonsInSight()
     Plan plan = planWith(Plan::Purpose::Destroy, Action::Delete);
     plan.machines.first().losses = QList<QString>(12, u"data disk of 500GiB"_s);
     plan.machines = QList<MachineChange>(8, plan.machines.first());
-    ConsentDialog dialog(plan, Castle(), Place::Lab, 20);
-    QVERIFY(dialog.sizeHint().height() <= dialog.screen()->availableGeometry().height());
+    ReviewSheet dialog(plan, ImpactBasis(), Place::Lab, 20);
+    QVERIFY(dialog.height() <= dialog.screen()->availableGeometry().height());
 }
 
 void TestConsentDialog::replacingWantsTheNameToo()
 {
-    ConsentDialog dialog(
-        planWith(Plan::Purpose::Deploy, Action::Replace), Castle(), Place::Providers, 1);
+    ReviewSheet dialog(
+        planWith(Plan::Purpose::Deploy, Action::Replace), ImpactBasis(), Place::Providers, 1);
     QVERIFY(dialog.findChild<QLineEdit *>(u"consentName"_s) != nullptr);
     QVERIFY(!dialog.findChild<QPushButton *>(u"consentGo"_s)->isEnabled());
 }
 
 void TestConsentDialog::worksByKeyboard()
 {
-    ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Providers, 1);
+    ReviewSheet dialog(
+        planWith(Plan::Purpose::Destroy, Action::Delete), ImpactBasis(), Place::Providers, 1);
     QSignalSpy accepted(&dialog, &QDialog::accepted);
     dialog.open();
     QVERIFY(QTest::qWaitForWindowActive(&dialog));
@@ -167,8 +168,8 @@ void TestConsentDialog::worksByKeyboard()
 
 void TestConsentDialog::cancelIsTheDefault()
 {
-    ConsentDialog dialog(
-        planWith(Plan::Purpose::Destroy, Action::Delete), Castle(), Place::Providers, 1);
+    ReviewSheet dialog(
+        planWith(Plan::Purpose::Destroy, Action::Delete), ImpactBasis(), Place::Providers, 1);
     QSignalSpy accepted(&dialog, &QDialog::accepted);
     QSignalSpy rejected(&dialog, &QDialog::rejected);
     dialog.open();
@@ -181,7 +182,8 @@ void TestConsentDialog::cancelIsTheDefault()
 
 void TestConsentDialog::enterPressesTheButtonThatHasTheKeyboard()
 {
-    ConsentDialog dialog(planWith(Plan::Purpose::Deploy, Action::Create), Castle(), Place::Lab, 20);
+    ReviewSheet dialog(
+        planWith(Plan::Purpose::Deploy, Action::Create), ImpactBasis(), Place::Lab, 20);
     const QSignalSpy accepted(&dialog, &QDialog::accepted);
     dialog.open();
     QVERIFY(QTest::qWaitForWindowActive(&dialog));
@@ -196,7 +198,7 @@ void TestConsentDialog::aLossOfDataMustBeAccepted()
 {
     Plan plan = planWith(Plan::Purpose::Deploy, Action::Replace);
     plan.volumes = {{u"shop/data"_s, qint64(1) << 30, VolumeChange::Fate::Lost}};
-    ConsentDialog dialog(plan, Castle(), Place::Lab, 20);
+    ReviewSheet dialog(plan, ImpactBasis(), Place::Lab, 20);
     dialog.open();
     const auto *go = dialog.findChild<QPushButton *>(u"consentGo"_s);
     QVERIFY(!go->isEnabled() && !dialog.plan().allowsDataLoss);

@@ -34,6 +34,8 @@ private Q_SLOTS:
     void movesMarksWithTheText();
     void keepsTheLayersApart();
     void showsALine();
+    void indentsWrappedRows();
+    void aClickBetweenRowsKeepsItsColumn();
 };
 
 void TestCodeView::coloursItsLanguage()
@@ -47,6 +49,32 @@ void TestCodeView::coloursItsLanguage()
     byName.setDefinitionFor(u"machines/worker-1.yaml"_s);
     byName.setPlainText(u"name: tazlab\n"_s);
     QCOMPARE(colorOf(byName, 0), Palette::light().accentText);
+}
+
+void TestCodeView::indentsWrappedRows()
+{
+    CodeView view;
+    view.setLineWrapMode(QPlainTextEdit::WidgetWidth);
+    view.setPlainText((u"\n    key: "_s + u"word "_s.repeated(40)).repeated(30));
+    view.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&view));
+    QTest::keyClick(&view, Qt::Key_End, Qt::ControlModifier);
+    QTRY_VERIFY(view.viewport()->rect().contains(view.cursorRect()));
+    const QTextLayout *layout = view.document()->lastBlock().layout();
+    QCOMPARE_GT(layout->lineAt(1).x(), layout->lineAt(0).cursorToX(4));
+}
+
+void TestCodeView::aClickBetweenRowsKeepsItsColumn()
+{
+    CodeView view;
+    view.setPlainText(u"name: tazlab\n"_s.repeated(4));
+    view.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&view));
+    const QPoint start = view.cursorRect(view.document()->find(u"name"_s)).center();
+    for (int down = 0; down < 2 * view.rowHeight(); ++down) {
+        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, start + QPoint(0, down));
+        QCOMPARE(view.textCursor().positionInBlock(), 4);
+    }
 }
 
 void TestCodeView::staysPlainInAnUnknownLanguage()
@@ -83,9 +111,15 @@ void TestCodeView::keepsTheLayersApart()
     view.setPlainText(u"one\ntwo\nthree\n"_s);
     view.setMarks(CodeView::Layer::Difference, {{CodeMark::Kind::Added, 0, 7, {}}});
     view.setMarks(CodeView::Layer::Search, {{CodeMark::Kind::Found, 8, 13, {}}});
-    QCOMPARE(view.extraSelections().size(), 3); // two lines and a hit
+    QCOMPARE(view.extraSelections().size(), 1);
     view.setMarks(CodeView::Layer::Search, {});
-    QCOMPARE(view.extraSelections().size(), 2);
+    QCOMPARE(view.extraSelections().size(), 0);
+    const QImage picture = view.grab().toImage();
+    for (const int line : {0, 1, 2}) {
+        const QColor color
+            = picture.pixelColor(view.width() / 2, (2 * line + 1) * view.rowHeight() / 2);
+        QCOMPARE(color == Palette::light().added, line < 2);
+    }
 }
 
 void TestCodeView::showsALine()

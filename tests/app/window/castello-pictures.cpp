@@ -6,7 +6,8 @@
 // CASTELLO_EXAMPLE set it shows that example instead. With MACHINES above 0 the castle is being
 // rehearsed, and so many of its machines run. The last PANEL may be `provider:STAGE`: then it is a
 // picture of the dialog that connects to the lab instead, see providerpicture.h; or `drill:during`
-// or `drill:after`, of a control plane that crashes.
+// or `drill:after`, of a host that loses its power. Other words in the place of a PANEL are the
+// steps of takeStep.
 #include "app/startup.h"
 #include "app/widgets/messagearea.h"
 #include "app/widgets/style/appstyle.h"
@@ -21,6 +22,8 @@
 #include <QApplication>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
+#include <QPainter>
+#include <QTabBar>
 #include <QTest>
 
 #include <algorithm>
@@ -31,7 +34,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr double kLabSpeed = 10; ///< slow enough for a picture on the way
+constexpr double kLabSpeed = 20; ///< slow enough for a picture on the way
 
 void letItSettle()
 {
@@ -75,11 +78,66 @@ void drill(MainWindow &window, bool toItsEnd)
         return workspace->monitor.health()->rowCount() > 0 && !workspace->live.isRunning();
     });
     letItSettle();
-    workspace->selection.select(u"groups.controlplane.machines.controlplane-2"_s);
+    workspace->selection.select(u"providers.home.hosts.pve2"_s);
     window.findChild<MessageArea *>()->dismiss(u"runOutcome"_s);
-    window.actionRegistry()->action(u"drill.crash"_s)->trigger();
+    window.actionRegistry()->action(u"drill.power-cut"_s)->trigger();
     waitFor([=] { return workspace->live.attentionCount() > 0; });
     waitFor([&] { return !toItsEnd || window.findChild<QWidget *>(u"drillStart"_s)->isEnabled(); });
+}
+
+/// With any open dialog in its middle.
+bool savePicture(MainWindow &window, const QString &file)
+{
+    letItSettle();
+    QPixmap picture = window.grab();
+    if (QWidget *dialog = QApplication::activeModalWidget()) {
+        QPainter painter(&picture);
+        painter.fillRect(window.rect(), QColor(0, 0, 0, 90));
+        painter.drawPixmap(window.rect().center() - dialog->rect().center(), dialog->grab());
+    }
+    return picture.save(file);
+}
+
+/// `deployed`, `drill:WHEN`, `select:PATH`, `set:PATH=YAML`, `tab:INDEX` of the inspector,
+/// `do:COMMAND`, `size:WxH`, `save:FILE`, `close` for a dialog, or a panel.
+bool takeStep(MainWindow &window, const QString &step)
+{
+    const QString verb = step.section(u':', 0, 0);
+    const QString value = step.section(u':', 1);
+    Workspace *workspace = window.workspace();
+    const auto waitForIdle = [workspace] {
+        return QTest::qWaitFor([workspace] { return !workspace->run.isBusy(); }, 300'000);
+    };
+    if (verb == u"deployed" && waitForIdle()) {
+        letItSettle();
+        window.findChild<MessageArea *>()->dismiss(u"runOutcome"_s);
+        window.findChild<Workbench *>()->conceal(u"run"_s);
+    } else if (verb == u"drill") {
+        drill(window, value == u"after");
+    } else if (verb == u"select") {
+        workspace->selection.select(value);
+    } else if (verb == u"set") {
+        return workspace->session
+            .change({step, {{value.section(u'=', 0, 0), value.section(u'=', 1)}}})
+            .has_value();
+    } else if (verb == u"tab") {
+        window.findChild<QTabBar *>(u"inspectorPagesTabs"_s)->setCurrentIndex(value.toInt());
+    } else if (verb == u"do") {
+        window.actionRegistry()->action(value)->trigger();
+        return waitForIdle();
+    } else if (verb == u"size") {
+        window.resize(value.section(u'x', 0, 0).toInt(), value.section(u'x', 1).toInt());
+        letItSettle();
+    } else if (verb == u"save") {
+        return savePicture(window, value);
+    } else if (verb == u"close" && QApplication::activeModalWidget() != nullptr) {
+        QApplication::activeModalWidget()->close();
+    } else if (Workbench::panelIds().contains(step)) {
+        window.findChild<Workbench *>()->reveal(step);
+    } else {
+        return false;
+    }
+    return true;
 }
 
 } // namespace
@@ -114,10 +172,7 @@ int main(int argc, char *argv[])
         letItSettle();
         return dialog && dialog->grab().save(words.at(1)) ? 0 : 1;
     }
-    for (const QString &panel : words.sliced(5)) {
-        panel.startsWith("drill:"_L1) ? drill(window, panel.endsWith("after"_L1))
-                                      : window.findChild<Workbench *>()->reveal(panel);
-    }
-    letItSettle();
-    return window.grab().save(words.at(1)) ? 0 : 1;
+    const bool isDone = std::ranges::all_of(
+        words.sliced(5), [&window](const QString &step) { return takeStep(window, step); });
+    return isDone && savePicture(window, words.at(1)) ? 0 : 1;
 }

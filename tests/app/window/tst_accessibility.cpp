@@ -3,7 +3,8 @@
 // What a screen reader is told of every panel, every form and every dialog, in process and in
 // seconds. tst_screenreader asks the same over the real bus.
 #include "app/panels/canvas/canvasview.h"
-#include "app/run/consentdialog.h"
+#include "app/panels/inspector/yamlblockdialog.h"
+#include "app/panels/review/reviewsheet.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/files/recoverydialog.h"
 #include "app/window/mainwindow.h"
@@ -20,7 +21,6 @@
 #include <QAbstractItemView>
 #include <QAccessible>
 #include <QAccessibleActionInterface>
-#include <QDockWidget>
 #include <QMenu>
 #include <QMenuBar>
 #include <QMetaEnum>
@@ -170,6 +170,7 @@ private Q_SLOTS:
     void everyPanelSaysWhatItIs();
     void aPlanAndARunSayHowTheyStand();
     void aLivingCastleSaysHowItIs();
+    void theChecklistAndTheInspectorTabsHaveNames();
     void everyFormSaysWhatItAsks_data();
     void everyFormSaysWhatItAsks();
     void everyDialogSaysWhatItIs_data();
@@ -206,7 +207,6 @@ void TestAccessibility::init()
     m_window->openSample();
     QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     QVERIFY(test::waitForPanels(m_window.get()));
-    QTRY_VERIFY(m_window->findChild<QTabBar *>(u"previewTabs"_s)->count() > 0);
 }
 
 void TestAccessibility::cleanup()
@@ -249,7 +249,7 @@ void TestAccessibility::everyPanelSaysWhatItIs()
 {
     QFETCH(const QString, dock);
     m_window->findChild<Workbench *>()->reveal(dock);
-    check(m_window->findChild<QDockWidget *>(dock));
+    check(m_window->findChild<QWidget *>(dock));
     check(m_window.get());
 }
 
@@ -263,7 +263,7 @@ void TestAccessibility::aPlanAndARunSayHowTheyStand()
     workspace->live.handle({step.id, StepState::Failed, u"no room"_s, std::chrono::seconds(1), {}});
     for (const QString &dock : {u"plan"_s, u"run"_s, u"history"_s}) {
         m_window->findChild<Workbench *>()->reveal(dock);
-        check(m_window->findChild<QDockWidget *>(dock));
+        check(m_window->findChild<QWidget *>(dock));
     }
     workspace->live.endRun();
 }
@@ -285,8 +285,24 @@ void TestAccessibility::aLivingCastleSaysHowItIs()
     for (const QString &dock :
         {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s, u"drills"_s, u"inspector"_s}) {
         m_window->findChild<Workbench *>()->reveal(dock);
-        check(m_window->findChild<QDockWidget *>(dock));
+        check(m_window->findChild<QWidget *>(dock));
     }
+    check(m_window.get());
+}
+
+void TestAccessibility::theChecklistAndTheInspectorTabsHaveNames()
+{
+    test::playNews(m_window->workspace(), test::madeUpNews(2));
+    m_window->workspace()->selection.select(u"groups.worker.machines.worker-1"_s);
+    for (const char *tab : {"YAML", "Live", "Logs", "Events"}) {
+        test::clickTab(m_window.get(), "inspectorPagesTabs", tab);
+        check(m_window.get());
+    }
+    for (const auto mode : {Workbench::Mode::Setup, Workbench::Mode::Code}) {
+        m_window->findChild<Workbench *>()->setMode(mode);
+        check(m_window.get());
+    }
+    QTRY_VERIFY(m_window->findChild<QWidget *>(u"previewReveal"_s)->isVisible());
     check(m_window.get());
 }
 
@@ -316,7 +332,7 @@ void TestAccessibility::everyFormSaysWhatItAsks()
 {
     QFETCH(const QString, path);
     m_window->workspace()->selection.select(path);
-    check(m_window->findChild<QDockWidget *>(u"inspector"_s));
+    check(m_window->findChild<QWidget *>(u"inspector"_s));
 }
 
 void TestAccessibility::everyDialogSaysWhatItIs_data()
@@ -336,8 +352,18 @@ void TestAccessibility::everyDialogSaysWhatItIs_data()
         plan.purpose = Plan::Purpose::Destroy;
         plan.castleName = u"tazlab"_s;
         plan.machines.append({u"worker-1"_s, {}, Action::Delete, {}, {u"40 GiB"_s}, {}});
-        (new ConsentDialog(plan, Castle(), Place::Providers, 1, window))->open();
+        (new ReviewSheet(plan, ImpactBasis(), Place::Providers, 1, window))->open();
     });
+    for (const char *id :
+        {"secret.set", "secret.allow", "secret.remove", "cluster.adopt", "castle.images"}) {
+        QTest::newRow(id) << Dialog([id](MainWindow *window) {
+            window->actionRegistry()->action(QLatin1StringView(id))->trigger();
+        });
+    }
+    QTest::newRow("Talos patches") << Dialog(
+        [](MainWindow *window) { openYamlBlock(&window->workspace()->session, {}, window); });
+    QTest::newRow("new passphrase") << Dialog(
+        [](MainWindow *window) { Q_EMIT window->workspace()->access.passphrase.asked(true); });
     QTest::newRow("unsaved changes") << Dialog([](MainWindow *window) {
         DocumentSession &session = window->workspace()->session;
         session.replaceText(session.text() + "# edited\n");
@@ -435,7 +461,7 @@ void TestAccessibility::rowsSayWhetherTheyAreOpen()
     m_window->findChild<Workbench *>()->reveal(u"outline"_s);
     for (const bool isOpen : {false, true}) {
         tree->setExpanded(tree->model()->index(0, 0), isOpen);
-        check(m_window->findChild<QDockWidget *>(u"outline"_s));
+        check(m_window->findChild<QWidget *>(u"outline"_s));
     }
 }
 

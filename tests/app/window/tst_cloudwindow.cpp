@@ -11,8 +11,8 @@
 #include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
 
-#include <QComboBox>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -35,10 +35,12 @@ QByteArray sampleWith(const QByteArray &cloud)
 
 void choose(const WindowStage &stage, const QString &place)
 {
-    auto *selector = stage.window->findChild<QComboBox *>(u"placeSelector"_s);
-    QVERIFY(selector->findText(place) >= 0);
-    selector->setCurrentText(place);
-    Q_EMIT selector->activated(selector->currentIndex());
+    QMenu *menu = stage.window->findChild<QPushButton *>(u"targetMenu"_s)->menu();
+    Q_EMIT menu->aboutToShow();
+    const QList<QAction *> entries = menu->actions();
+    const auto entry = std::ranges::find(entries, place, &QAction::text);
+    QVERIFY(entry != entries.cend());
+    (*entry)->trigger();
 }
 
 } // namespace
@@ -55,7 +57,7 @@ private Q_SLOTS:
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
         Workspace &workspace = *stage.window->workspace();
         workspace.access.setSpeed(200);
-        choose(stage, u"Lab as cloud"_s);
+        choose(stage, u"AWS (simulated)"_s);
         stage.window->actionRegistry()->action(u"run.deploy"_s)->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(stage.window->findChild<QPushButton *>(u"portContinue"_s), kLong);
         CASTELLO_SAYS(stage.window->findChild<QTextBrowser *>(u"portRows"_s)->toPlainText(),
@@ -84,7 +86,7 @@ private Q_SLOTS:
         CASTELLO_SAYS(factsAbout({}), u".elb.eu-central-1.");
         CASTELLO_SAYS(drillObstacle(workspace), u"no drills in a cloud");
 
-        choose(stage, u"Lab (rehearsal)"_s);
+        choose(stage, u"Lab (simulated)"_s);
         QTRY_VERIFY_WITH_TIMEOUT(workspace.live.world(), kLong);
         QVERIFY(workspace.live.world()->ownership.ours.isEmpty());
     }
@@ -100,7 +102,7 @@ private Q_SLOTS:
                 .isEmpty());
         RunController &run = stage.window->workspace()->run;
         run.access().setSpeed(200);
-        choose(stage, u"Lab as cloud"_s);
+        choose(stage, u"AWS (simulated)"_s);
         QSignalSpy planned(&run, &RunController::planReady);
         run.makePlan(Plan::Purpose::Deploy);
         QVERIFY(planned.wait(kLong));
@@ -124,7 +126,7 @@ private Q_SLOTS:
         const SystemClock clock;
         const Castle replica = castleAt(stage.window->workspace()->session.castle(), u"cloud"_s);
         QVERIFY(Journal::open(journalFolderAt(replica, Place::Lab), &clock).value()->beginRun({}));
-        choose(stage, u"Lab as cloud"_s);
+        choose(stage, u"AWS (simulated)"_s);
         QTRY_VERIFY(stage.window->findChild<QAbstractButton *>(u"resumeNow"_s));
         QSignalSpy planned(&run, &RunController::planReady);
         stage.window->findChild<QAbstractButton *>(u"resumeNow"_s)->click();
@@ -136,7 +138,7 @@ private Q_SLOTS:
     {
         const WindowStage stage;
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
-        choose(stage, u"cloud (real account)"_s);
+        stage.window->workspace()->access.setPlace(Place::Providers, u"cloud"_s);
         const RunController &run = stage.window->workspace()->run;
         QCOMPARE(run.access().place(), Place::Providers);
         QCOMPARE(run.access().castle().name, u"tazlab-cloud"_s);

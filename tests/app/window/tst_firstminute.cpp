@@ -18,7 +18,6 @@
 #include <QMenu>
 #include <QQuickItem>
 #include <QQuickWidget>
-#include <QToolButton>
 
 namespace tst_firstminute {
 
@@ -43,7 +42,7 @@ class TestFirstMinute : public QObject
     {
         const auto found = m_stage->window->findChildren<T *>(name);
         const auto it = std::ranges::find_if(
-            found, [](const T *one) { return isInSight(one) && one->isEnabled(); });
+            found, [](const T *one) { return one->isVisible() && one->isEnabled(); });
         return it == found.cend() ? nullptr : *it;
     }
     [[nodiscard]] Workspace &workspace() const { return *m_stage->window->workspace(); }
@@ -65,6 +64,13 @@ class TestFirstMinute : public QObject
         ++m_clicks;
     }
 
+    void clickLive(const QString &name)
+    {
+        click(u"mode.design"_s);
+        test::clickTab(m_stage->window.get(), "inspectorPagesTabs", "Live");
+        QCoreApplication::processEvents();
+        click(name);
+    }
     void clickOnCanvas(const QString &name)
     {
         QTRY_VERIFY(drawing()->rootObject()->findChild<QQuickItem *>(name)->isVisible());
@@ -124,8 +130,8 @@ private Q_SLOTS:
     {
         click(u"deployButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(see(u"consentGo"_s), kLong);
-        CASTELLO_SAYS(see<QLabel>(u"consentSum"_s)->text(),
-            u"Machines: 8 to create.\nServices: Flux is installed");
+        CASTELLO_SAYS(see<QLabel>(u"consentSum"_s)->text(), u"8 to create.");
+        CASTELLO_SAYS(test::labelsIn(see(u"consentDialog"_s)), u"Services\nFlux is installed");
         for (const QLabel *label : see(u"consentDialog"_s)->findChildren<QLabel *>()) {
             QVERIFY2(!label->text().contains(u"github.com") || label->text().contains(u"stand-in"),
                 qPrintable(label->text()));
@@ -189,7 +195,7 @@ private Q_SLOTS:
     {
         workspace().monitor.poller().setActive(
             false); // as behind another window, where only the watch looks
-        click(u"now.drill.crash"_s);
+        clickLive(u"now.drill.crash"_s);
         QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
         awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);
         const CanvasItemsModel *items = canvas().items();
@@ -199,14 +205,14 @@ private Q_SLOTS:
 
     void survivesAFullDisk()
     {
-        click(u"now.drill.full-disk"_s);
+        clickLive(u"now.drill.full-disk"_s);
         awaitReport(u"Health: reported the failure after"_s);
     }
 
     void showsAPowerCutAndLeadsToItsCause()
     {
         workspace().selection.reveal(kHost);
-        click(u"now.drill.power-cut"_s);
+        clickLive(u"now.drill.power-cut"_s);
         QTRY_COMPARE_WITH_TIMEOUT(canvas().items()->find(kHost)->state, ItemState::Failed, kLong);
         QVERIFY(!canvas().items()->find(kHost)->capacity.first().isKnown);
         QTRY_VERIFY_WITH_TIMEOUT(
@@ -214,8 +220,8 @@ private Q_SLOTS:
         workspace().selection.reveal(kHost);
         workspace().selection.clear();
         QTest::mouseClick(drawing(), Qt::LeftButton, {}, pointOn(kHost));
-        QTRY_VERIFY(see(u"healthDetails"_s));
-        CASTELLO_SAYS(see<RowDetails>(u"healthDetails"_s)->toPlainText(), u"pve");
+        QTRY_VERIFY(see(u"cause.host/home/pve"_s) || see(u"cause.provider/home"_s));
+        CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"explains");
         m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
         awaitReport(u"etcd members: no quorum for"_s);
         QTRY_COMPARE(canvas().attentionCount(), 0);
@@ -223,7 +229,7 @@ private Q_SLOTS:
 
     void keepsItsAddresses()
     {
-        click(u"now.drill.dhcp"_s);
+        clickLive(u"now.drill.dhcp"_s);
         awaitReport(u"came back with theirs, which are static"_s);
     }
 

@@ -13,7 +13,6 @@
 #include <QApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -54,6 +53,7 @@ private Q_SLOTS:
     void aShortcutLeadsToEveryPanel();
     void nextAndPreviousPanelGoRound();
     void escapeLeadsBackToTheCanvas();
+    void keysOfTheCanvasDoNothingInCode();
     void renameEditsTheName();
     void dialogsCloseByEscape_data();
     void dialogsCloseByEscape();
@@ -121,9 +121,9 @@ void TestKeyboard::press(int key, Qt::KeyboardModifiers modifiers)
 
 QString TestKeyboard::place() const
 {
-    const QStringList around {u"mainToolBar"_s, u"statusLine"_s, u"messages"_s, u"canvasQuick"_s};
+    const QStringList around {u"topBar"_s, u"statusLine"_s, u"messages"_s, u"canvasQuick"_s};
     for (const QWidget *at = QApplication::focusWidget(); at != nullptr; at = at->parentWidget()) {
-        if (qobject_cast<const QDockWidget *>(at) || around.contains(at->objectName())) {
+        if (Workbench::panelIds().contains(at->objectName()) || around.contains(at->objectName())) {
             return at->objectName();
         }
     }
@@ -133,10 +133,11 @@ QString TestKeyboard::place() const
 
 QSet<QString> TestKeyboard::places() const
 {
-    QSet<QString> names {u"mainToolBar"_s, u"statusLine"_s, u"messages"_s, u"canvasQuick"_s};
-    for (const QDockWidget *dock : m_window->findChildren<QDockWidget *>()) {
-        if (isInSight(dock->widget())) {
-            names.insert(dock->objectName());
+    QSet<QString> names;
+    for (const QString &name : Workbench::panelIds()
+            + QStringList {u"topBar"_s, u"statusLine"_s, u"messages"_s, u"canvasQuick"_s}) {
+        if (find<QWidget>(name)->isVisible()) {
+            names.insert(name);
         }
     }
     return names;
@@ -146,7 +147,9 @@ void TestKeyboard::tabGoesRoundTheWindow_data()
 {
     QTest::addColumn<QString>("front");
     QTest::addColumn<int>("key");
-    for (const QString &panel : {u"problems"_s,
+    for (const QString &panel : {u"outline"_s,
+             u"drills"_s,
+             u"problems"_s,
              u"plan"_s,
              u"run"_s,
              u"history"_s,
@@ -168,7 +171,8 @@ void TestKeyboard::tabGoesRoundTheWindow()
     test::playNews(m_window->workspace(), test::madeUpNews(2));
     find<Workbench>(u"workbench"_s)->reveal(front);
     QSet<QString> seen;
-    const QWidget *start = canvas();
+    QWidget *start = find<QWidget>(u"problemCount"_s);
+    start->setFocus();
     bool isBack = false;
     for (int tabs = 0; tabs < kMostTabs && !isBack; ++tabs) {
         const QWidget *before = QApplication::focusWidget();
@@ -180,7 +184,7 @@ void TestKeyboard::tabGoesRoundTheWindow()
         press(key, key == Qt::Key_Backtab ? Qt::ShiftModifier : Qt::NoModifier);
         const QWidget *now = QApplication::focusWidget();
         QVERIFY2(now, qPrintable(u"lost after "_s + before->objectName()));
-        QVERIFY2(isInSight(now), qPrintable(now->objectName() + u" is behind another"_s));
+        QVERIFY2(now->isVisible(), qPrintable(now->objectName() + u" is behind another"_s));
         const bool isOn = now != before || item != m_window->workspace()->selection.current()
             || part != canvas()->quickWindow()->activeFocusItem();
         QVERIFY2(isOn, qPrintable(u"trapped in "_s + before->objectName()));
@@ -234,6 +238,16 @@ void TestKeyboard::escapeLeadsBackToTheCanvas()
         // Who writes the text stays: there Escape lets Tab out.
         QCOMPARE(place(), panel == u"text" ? u"text"_s : u"canvasQuick"_s);
     }
+}
+
+void TestKeyboard::keysOfTheCanvasDoNothingInCode()
+{
+    m_window->workspace()->selection.select(u"components.longhorn"_s);
+    press(Qt::Key_8, Qt::AltModifier);
+    QCOMPARE(place(), u"preview"_s);
+    press(Qt::Key_Delete);
+    QVERIFY(m_window->workspace()->session.castle().components.longhorn);
+    QVERIFY(!QApplication::activeModalWidget());
 }
 
 void TestKeyboard::renameEditsTheName()

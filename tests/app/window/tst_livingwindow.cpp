@@ -10,6 +10,7 @@
 #include "backends/opening/target.h"
 #include "tests/backends/git/person.h"
 #include "tests/support/labend.h"
+#include "tests/support/panels.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
 #include "tests/support/timeouts.h"
@@ -17,7 +18,6 @@
 
 #include <QApplication>
 #include <QDesktopServices>
-#include <QDockWidget>
 #include <QFileDialog>
 #include <QInputDialog>
 #include <QLabel>
@@ -136,9 +136,9 @@ private Q_SLOTS:
             item(u"deployment/blog/blog"_s).reason, u"CrashLoopBackOff"_s, kLong);
         CASTELLO_SAYS(find<QPushButton>("healthState")->text(), u"attention");
         QTest::mouseClick(find<QPushButton>("healthState"), Qt::LeftButton);
-        QCOMPARE(QApplication::focusWidget(), find<QWidget>("healthTable"));
-        CASTELLO_SAYS(find<RowDetails>("healthDetails")->toPlainText(), u"Remedy:");
-        command("cluster.log")->trigger();
+        QVERIFY(find<QWidget>("health")->isAncestorOf(QApplication::focusWidget()));
+        CASTELLO_SAYS(test::labelsIn(find<QWidget>("cause.deployment/blog/blog")), u"REMEDY");
+        find<QWidget>("cause.deployment/blog/blog")->findChild<QPushButton *>()->click();
         QTRY_VERIFY_WITH_TIMEOUT(
             find<LogView>("logText")->toPlainText().contains(u"told to crash"), kLong);
 
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(view->blockCount() > 1, kLong);
         const int lines = view->blockCount();
         QTRY_VERIFY_WITH_TIMEOUT(view->blockCount() > lines, kLong);
-        find<QDockWidget>("logs")->close();
+        command("view.logs")->trigger();
         QCOMPARE(view->keptText(), QString());
     }
 
@@ -256,9 +256,9 @@ private Q_SLOTS:
                 {u"apps/tazlab/kustomization.yaml"_s, "resources: [shop.yaml]\n"}});
         const QString volume = u"volume/shop/data"_s;
         QTRY_VERIFY_WITH_TIMEOUT(item(volume).words.contains(u"backed up"), kLong);
-        QVERIFY(!command("cluster.restore")->isEnabled());
-        monitor().setSubject(volume);
-        command("cluster.restore")->trigger();
+        CASTELLO_SAYS(find<QLabel>("backupAge")->text(), u"ago, for 1 of 1 volume");
+        find<QPushButton>("restoreBackup")->click();
+        find<QDialog>("volumeQuestion")->accept();
         QTRY_VERIFY_WITH_TIMEOUT(find<QInputDialog>("backupQuestion"), kLong);
         find<QInputDialog>("backupQuestion")->accept();
         agree("performOperation", u"no longer sees what was written since"_s);

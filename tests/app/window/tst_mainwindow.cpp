@@ -7,7 +7,6 @@
 #include "app/window/settings/shortcutmodel.h"
 #include "app/window/workbench.h"
 #include "qml/theme/theme.h"
-#include "tests/support/contrast.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
@@ -19,9 +18,9 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QScreen>
 #include <QTest>
-#include <QToolButton>
 
 #include <optional>
 
@@ -119,8 +118,8 @@ void TestMainWindow::everyButtonHasANameForScreenReaders()
     m_stage->window->openSample();
     QVERIFY(test::waitForPanels(m_stage->window.get()));
     for (QWidget *widget : m_stage->window->findChildren<QAbstractButton *>()) {
-        const bool isQtsOwn = widget->objectName().startsWith("qt_"_L1)
-            || widget->inherits("QDockWidgetTitleButton") || widget->parent()->inherits("QTabBar");
+        const bool isQtsOwn
+            = widget->objectName().startsWith("qt_"_L1) || widget->parent()->inherits("QTabBar");
         if (!isQtsOwn && widget->isVisible()) {
             const QAccessibleInterface *face = QAccessible::queryAccessibleInterface(widget);
             QVERIFY2(!face->text(QAccessible::Name).isEmpty(),
@@ -131,19 +130,14 @@ void TestMainWindow::everyButtonHasANameForScreenReaders()
 
 void TestMainWindow::deployIsSeenInTheMenuToo()
 {
-    const QAction *deploy = m_stage->window->actionRegistry()->action(u"run.deploy"_s);
-    const auto *button = m_stage->window->findChild<QToolButton *>(u"deployButton"_s);
-    const auto colorOf = [](const QIcon &icon) {
-        const QImage drawn = icon.pixmap(QSize(32, 32), 1.0).toImage();
-        return drawn.pixelColor(drawn.width() / 2, drawn.height() / 2);
-    };
-    for (const Theme::Scheme scheme : {Theme::Scheme::Light, Theme::Scheme::Dark}) {
-        Theme::instance()->setScheme(scheme);
-        const Palette &palette = Theme::instance()->palette();
-        QVERIFY(test::contrastRatio(colorOf(deploy->icon()), palette.surface) >= 3);
-        QVERIFY(test::contrastRatio(colorOf(button->icon()), palette.accent) >= 3);
+    QList<QAction *> entries;
+    for (const QAction *menu :
+        m_stage->window->findChild<QPushButton *>(u"mainMenuButton"_s)->menu()->actions()) {
+        entries += menu->menu()->actions();
     }
-    Theme::instance()->setScheme(Theme::Scheme::System);
+    for (const QString &id : {u"run.deploy"_s, u"run.destroy"_s}) {
+        QVERIFY(entries.contains(m_stage->window->actionRegistry()->action(id)));
+    }
 }
 
 void TestMainWindow::theFirstStartShowsTheSampleReadyToRehearse()
@@ -151,7 +145,7 @@ void TestMainWindow::theFirstStartShowsTheSampleReadyToRehearse()
     m_stage->window->begin({});
     QCOMPARE(m_stage->window->workspace()->session.castle().name, u"homelab"_s);
     QVERIFY(m_stage->window->findChild<QWidget *>(u"sampleBanner"_s));
-    QVERIFY(m_stage->window->findChild<QToolButton *>(u"deployButton"_s)->isEnabled());
+    QVERIFY(m_stage->window->findChild<QPushButton *>(u"deployButton"_s)->isEnabled());
     QVERIFY(m_stage->window->workspace()->session.path().isEmpty());
     QVERIFY(!m_stage->window->workspace()->session.isModified());
     const QWidget &window = *m_stage->window;
@@ -161,13 +155,13 @@ void TestMainWindow::theFirstStartShowsTheSampleReadyToRehearse()
 void TestMainWindow::theToolBarStaysWhereItIs()
 {
     m_stage->window->begin({});
-    auto *plan = m_stage->window->findChild<QToolButton *>(u"planButton"_s);
-    auto *undo = m_stage->window->findChild<QToolButton *>(u"undoButton"_s);
-    const QRect before = plan->geometry();
+    auto *deploy = m_stage->window->findChild<QPushButton *>(u"deployButton"_s);
+    auto *undo = m_stage->window->findChild<QPushButton *>(u"undoButton"_s);
+    const QRect before = deploy->geometry();
     QVERIFY(m_stage->window->workspace()->session.change(
         {u"Set the cores of all the workers to 6"_s, {{u"groups.worker.cores"_s, u"6"_s}}}));
     QCoreApplication::processEvents();
-    QCOMPARE(plan->geometry(), before);
+    QCOMPARE(deploy->geometry(), before);
     QVERIFY(undo->toolTip().contains(u"cores of all the workers"_s)); // it still says what
 }
 

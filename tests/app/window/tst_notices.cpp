@@ -15,7 +15,6 @@
 
 #include <QAccessible>
 #include <QClipboard>
-#include <QDockWidget>
 #include <QLabel>
 #include <QPushButton>
 #include <QStatusBar>
@@ -131,7 +130,7 @@ void TestNotices::aRemedyIsAButton()
     QCOMPARE(
         QGuiApplication::clipboard()->text(), u"castello recover a.castle.yaml --provider cloud"_s);
     failWith(Suggestion::Health);
-    QTRY_VERIFY(!m_stage->window->findChild<QDockWidget *>(u"health"_s)->visibleRegion().isEmpty());
+    QTRY_VERIFY(!m_stage->window->findChild<QWidget *>(u"health"_s)->visibleRegion().isEmpty());
 }
 
 void TestNotices::aRunThatFailedWithoutAFailedStepSaysWhy()
@@ -292,7 +291,7 @@ void TestNotices::showingTheRunLeadsToTheCastle()
     m_stage->window->showWelcome();
     click(u"showRun"_s);
     QVERIFY(m_stage->window->findChild<Workbench *>()->isVisible());
-    QVERIFY(!m_stage->window->findChild<QDockWidget *>(u"run"_s)->visibleRegion().isEmpty());
+    QVERIFY(!m_stage->window->findChild<QWidget *>(u"run"_s)->visibleRegion().isEmpty());
 }
 
 void TestNotices::tellsWhenACastlesTimeIsOver()

@@ -139,9 +139,9 @@ void TestRevealedSecrets::areHiddenAgain_data()
     QTest::newRow("when another item is selected")
         << Leave([](MainWindow *window) { window->workspace()->selection.select(kWorker1); });
     QTest::newRow("when the focus leaves") << Leave(
-        [](MainWindow *window) { window->findChild<QWidget *>(u"outlineTree"_s)->setFocus(); });
+        [](MainWindow *window) { window->findChild<QWidget *>(u"problemCount"_s)->setFocus(); });
     QTest::newRow("when the panel goes behind another")
-        << Leave([](MainWindow *window) { window->findChild<Workbench *>()->reveal(u"text"_s); });
+        << Leave([](MainWindow *window) { window->findChild<Workbench *>()->reveal(u"canvas"_s); });
     QTest::newRow("when the castle is edited") << Leave([](MainWindow *window) {
         DocumentSession &session = window->workspace()->session;
         session.replaceText(session.text() + "# edited\n");

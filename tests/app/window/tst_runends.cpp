@@ -233,7 +233,7 @@ void TestRunEnds::addressesThatAnotherCastleHoldsInTheLabAreFreed()
     QVERIFY(m_window->openFile(m_file));
     QVERIFY(!see(u"runReport"_s) && !see(u"runAgain"_s)); // it would deploy the twin
 
-    click(u"planButton"_s);
+    m_window->actionRegistry()->action(u"run.plan"_s)->trigger();
     QTRY_VERIFY2_WITH_TIMEOUT(said(u"runOutcome"_s).contains("which is not of this castle"_L1),
         qPrintable(said(u"runOutcome"_s)),
         kLong);

@@ -20,7 +20,6 @@
 
 #include <QApplication>
 #include <QComboBox>
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -123,11 +122,14 @@ private Q_SLOTS:
             QTest::keyClick(QApplication::focusWidget(), key);
             return QApplication::focusWidget();
         };
-        press(Qt::Key_Down);
-        const QWidget *longhorn = press(Qt::Key_Down);
-        QCOMPARE(longhorn->objectName(), u"paletteTile.longhorn"_s);
-        QCOMPARE(press(Qt::Key_Return)->y(), longhorn->y()); // the one beside it
-        QCOMPARE_LT(press(Qt::Key_Up)->y(), longhorn->y());
+        QCOMPARE(press(Qt::Key_Down)->objectName(), u"paletteTile.host"_s);
+        QCOMPARE(
+            press(Qt::Key_Down)->objectName(), u"paletteTile.workers"_s); // it has control planes
+        press(Qt::Key_Up);
+        QTest::keyClicks(press(Qt::Key_Up), u"storage"_s);
+        QCOMPARE(press(Qt::Key_Down)->objectName(), u"paletteTile.longhorn"_s);
+        QCOMPARE(press(Qt::Key_Return)->objectName(), u"paletteTile.backups"_s);
+        QVERIFY(workspace().session.castle().components.longhorn);
     }
 
     void aLongFailureIsReadToItsEnd()
@@ -207,10 +209,7 @@ private Q_SLOTS:
     void theWayToAllCommandsIsInSight()
     {
         CASTELLO_SAYS(find<QPushButton>(u"commandsLink"_s)->text(), u"Ctrl+K");
-        CASTELLO_SAYS(find<QAbstractButton>(u"deployButton"_s)->text(), u"F9");
-        CASTELLO_SAYS(
-            qobject_cast<QLabel *>(find<QDockWidget>(u"palette"_s)->titleBarWidget())->text(),
-            u"Alt+1");
+        CASTELLO_SAYS(find<QAbstractButton>(u"deployButton"_s)->toolTip(), u"F9");
         find<QPushButton>(u"commandsLink"_s)->click();
         QVERIFY(find<CommandPalette>());
     }
@@ -272,9 +271,14 @@ private Q_SLOTS:
         workspace().selection.select(u"groups.worker.machines.worker-1"_s);
         find<Workbench>()->goTo(u"inspector"_s);
         QStringList reached;
-        while (!reached.contains(u"removeItem") && reached.size() < 100) {
-            reached.append(QApplication::focusWidget()->objectName());
-            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        for (const char *tab : {"Settings", "Live"}) {
+            test::clickTab(m_stage->window.get(), "inspectorPagesTabs", tab);
+            find(u"inspectorPagesTabs"_s)->setFocus();
+            while (find(u"inspector"_s)->isAncestorOf(QApplication::focusWidget())
+                && reached.size() < 100) {
+                reached.append(QApplication::focusWidget()->objectName());
+                QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+            }
         }
         for (const QString &name :
             {u"now.cluster.log"_s, u"now.drill.crash"_s, u"inspectorAdvanced"_s}) {

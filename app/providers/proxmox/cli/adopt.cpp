@@ -15,32 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// What a person must know of the VM to say yes.
-void show(const Adoption &adoption, const Console &console)
-{
-    const ObservedVm &vm = adoption.vm;
-    QStringList disks;
-    for (const auto &[name, size] : vm.disks.asKeyValueRange()) {
-        disks.append(u"%1 %2"_s.arg(name, size.toString()));
-    }
-    console.print(Text::tr("VM %1 (%2) on %3: %4 cores, %5, disks %6")
-            .arg(vm.id, vm.name, vm.host.toString())
-            .arg(vm.cores)
-            .arg(vm.memory.toString(), disks.join(", "_L1)));
-    if (!vm.description.trimmed().isEmpty()) {
-        console.print(Text::tr("Its notes, which stay:"));
-        for (const QString &line : vm.description.trimmed().split(u'\n')) {
-            console.print(u"    "_s + line);
-        }
-    }
-    console.print(Text::tr("It becomes %1. Its disks stay as they are; what changes:")
-            .arg(adoption.machine.name));
-    for (const AttributeChange &change : adoption.changes) {
-        console.print(u"  %1: %2 → %3"_s.arg(change.attribute, change.before, change.after));
-    }
-    console.print(Text::tr("  its SMBIOS UUID, its tags, a last line in its notes: whose it is"));
-}
-
 QJsonObject toJson(const Adoption &adoption)
 {
     QJsonArray changes;
@@ -76,7 +50,7 @@ Async<int> adopt(Arguments arguments, const Console *console, std::stop_token st
         co_return std::unexpected(journal.error());
     }
     CASTELLO_CO_TRY(adoption, proposeAdoption(site, machine, QString::number(vmid), stop));
-    show(adoption, *console);
+    console->print(explanationOf(adoption).join(u'\n'));
     if (!arguments.isConfirmed) {
         const auto consent = console->confirm(Text::tr("Adopt it? Type yes:"), u"yes"_s);
         if (!consent) {

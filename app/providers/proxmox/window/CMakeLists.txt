@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_window PRIVATE
     commandbox.cpp
+    imagesdialog.cpp
     loginbox.cpp
     offerbox.cpp
     providerconnector.cpp

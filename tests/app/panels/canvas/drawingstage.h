@@ -54,6 +54,11 @@ inline void DrawingStage::openWindow()
 {
     m_workspace = std::make_unique<Workspace>();
     m_actions = std::make_unique<ActionRegistry>();
+    for (const QString &id :
+        QStringLiteral("castle.setup castle.connect file.generate cluster.backup cluster.restore")
+            .split(u' ')) {
+        m_actions->add(id, id); // commands of the main window that panels have buttons for
+    }
     m_bench = std::make_unique<Workbench>(m_workspace.get(), m_actions.get());
     new CanvasCommands(m_workspace.get(), m_bench->canvas(), m_actions.get());
     m_bench->resize(1400, 860);

@@ -496,7 +496,7 @@ void TestInspectorPanel::noLongFixMakesTheFormWiderThanTheDock()
     QVERIFY(session().attempt(added));
     m_workspace->selection.select(added->path);
     QVERIFY(find<QPushButton>(u"fix.hosts-missing"_s));
-    const auto *scroll = m_panel->findChild<QScrollArea *>();
+    const auto *scroll = m_panel->findChild<QScrollArea *>(u"inspectorForm"_s);
     for (const int width : {296, 220}) {
         m_panel->resize(width, 500);
         QTRY_COMPARE(scroll->widget()->width(), scroll->viewport()->width());
@@ -509,7 +509,7 @@ void TestInspectorPanel::noLongFactMakesTheFormWiderThanTheDock()
         {{u"cluster.patches"_s,
             u"[{machine: {sysctls: {net.ipv4.conf.all.accept_source_route_of_everybody: '1'}}}]"_s}}}));
     m_workspace->selection.select(machinePath(u"worker"_s, u"worker-1"_s));
-    const auto *scroll = m_panel->findChild<QScrollArea *>();
+    const auto *scroll = m_panel->findChild<QScrollArea *>(u"inspectorForm"_s);
     m_panel->resize(220, 500);
     QTRY_COMPARE(scroll->widget()->width(), scroll->viewport()->width());
 }
@@ -517,9 +517,11 @@ void TestInspectorPanel::noLongFactMakesTheFormWiderThanTheDock()
 void TestInspectorPanel::givesTheFormItsRoomInALowDock()
 {
     m_panel->resize(296, 600);
-    QTRY_VERIFY(find(u"inspectorHelp"_s));
+    find(u"field.talos"_s)->setFocus();
+    QVERIFY(find(u"inspectorHelp"_s));
     m_panel->resize(296, 300);
-    QTRY_VERIFY(!find(u"inspectorHelp"_s));
+    find(u"field.name"_s)->setFocus();
+    QVERIFY(!find(u"inspectorHelp"_s));
     QVERIFY(!find(u"field.name"_s)->toolTip().isEmpty()); // where the same is said
 }
 

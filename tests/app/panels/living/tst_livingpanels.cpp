@@ -189,7 +189,8 @@ private Q_SLOTS:
     void usageIsSortedAndReadBackInTime()
     {
         playNews(m_workspace.get(), m_first);
-        const UsagePanel panel(m_workspace.get());
+        UsagePanel panel(m_workspace.get());
+        panel.show();
         panel.findChild<QComboBox *>(u"usageOrder"_s)->setCurrentIndex(1);
         QCOMPARE(columnOf(panel, 1), (QStringList {u"588m"_s, u"488m"_s, u"388m"_s}));
         auto *chart = panel.findChild<UsageChart *>();
@@ -209,7 +210,8 @@ private Q_SLOTS:
         QVERIFY(QSignalSpy(&m_workspace->monitor.poller(), &WorldPoller::looked).wait());
         QTRY_VERIFY(!m_workspace->monitor.poller().isReading());
         playNews(m_workspace.get(), m_first);
-        const LogsPanel panel(m_workspace.get());
+        LogsPanel panel(m_workspace.get());
+        panel.show();
         const auto *choice = panel.findChild<QComboBox *>();
         QCOMPARE(choice->count(), 31);
         m_workspace->selection.select(u"groups.worker.machines.worker-2"_s);

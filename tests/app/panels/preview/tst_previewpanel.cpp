@@ -15,10 +15,8 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QStandardPaths>
-#include <QTabBar>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QToolButton>
 #include <QTreeView>
 
 namespace tst_previewpanel {
@@ -42,7 +40,7 @@ private Q_SLOTS:
     void cleanup();
     void showsTheCastleFirst();
     void opensTheConfigOfASelectedMachine();
-    void walkingOverTheDrawingFillsOneTab();
+    void keepsTheEditorWhileItSelectsItems();
     void selectsTheItemOfAPickedFile();
     void followsEdits();
     void marksTheSelectedLinesOfTheCastle();
@@ -73,7 +71,7 @@ void TestPreviewPanel::init()
     m_workspace->session.start(test::sampleCastleText());
     m_panel = std::make_unique<PreviewPanel>(m_workspace.get());
     m_page = m_panel->findChild<FilePage *>();
-    m_panel->resize(760, 320);
+    m_panel->resize(1200, 600);
     m_panel->show();
     QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
     QTRY_VERIFY(!m_page->file().isEmpty());
@@ -103,18 +101,17 @@ void TestPreviewPanel::opensTheConfigOfASelectedMachine()
     QCOMPARE(m_workspace->selection.paths(), QStringList {kWorker2});
 }
 
-void TestPreviewPanel::walkingOverTheDrawingFillsOneTab()
+void TestPreviewPanel::keepsTheEditorWhileItSelectsItems()
 {
-    auto *tabs = m_panel->findChild<QTabBar *>();
-    for (const QString &item :
-        {u"groups.worker.machines.worker-1"_s, kWorker2, u"groups.worker.machines.worker-3"_s}) {
-        m_workspace->selection.select(item);
-        QCOMPARE(tabs->count(), 1);
-    }
-    QVERIFY(m_page->file().contains(u"worker-3"_s));
-    m_page->openFile(m_page->file(), FilePage::OpenedBy::Person); // this one shall stay
-    m_workspace->selection.select(kWorker2);
-    QCOMPARE(tabs->count(), 2);
+    QVERIFY(QTest::qWaitForWindowActive(m_panel.get()));
+    auto *editor = find<CodeView>(u"textEditor"_s);
+    editor->setFocus();
+    QVERIFY(editor->find(u"role: worker"_s));
+    QCOMPARE(m_workspace->selection.current(), u"groups.worker"_s);
+    editor->moveCursor(QTextCursor::EndOfLine);
+    QTest::keyClicks(editor, u" # typed"_s);
+    QTRY_VERIFY(text().contains(u"# typed")); // the files were generated again
+    QVERIFY(editor->isVisible() && editor->hasFocus());
 }
 
 void TestPreviewPanel::selectsTheItemOfAPickedFile()
@@ -149,7 +146,8 @@ void TestPreviewPanel::marksTheSelectedLinesOfTheCastle()
 {
     m_workspace->selection.select(u"networks.lan"_s);
     QCOMPARE(m_page->file(), u"infrastructure/tazlab.castle.yaml"_s);
-    const QList<CodeMark> marks = m_page->code()->marks(CodeView::Layer::Selection);
+    const QList<CodeMark> marks
+        = find<CodeView>(u"textEditor"_s)->marks(CodeView::Layer::Selection);
     QCOMPARE(marks.size(), 1);
     QVERIFY(text()
             .mid(marks.first().start, marks.first().end - marks.first().start)
@@ -163,6 +161,14 @@ void TestPreviewPanel::filtersFiles()
     QTest::keyClicks(find<QLineEdit>(u"previewFilter"_s), u"schematic"_s);
     QCOMPARE(tree->model()->rowCount(), 2); // Talos's and OpenTofu's
     QCOMPARE(m_page->file(), u"infrastructure/tazlab.castle.yaml"_s); // only the list is filtered
+    find<QLineEdit>(u"previewFilter"_s)->setText(u"HOSTNAME: worker-2"_s);
+    const auto isListed = [tree](const QString &name) {
+        return !tree->model()
+                    ->match(
+                        tree->model()->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchRecursive)
+                    .isEmpty();
+    };
+    QVERIFY(isListed(u"worker-2.yaml"_s) && !isListed(u"worker-1.yaml"_s));
 }
 
 void TestPreviewPanel::saysThatTheCastleHasErrors()
@@ -179,7 +185,7 @@ void TestPreviewPanel::saysThatTheCastleHasErrors()
 void TestPreviewPanel::copiesRedactedTextUnasked()
 {
     m_workspace->selection.select(kWorker2);
-    QTest::mouseClick(find<QToolButton>(u"previewCopy"_s), Qt::LeftButton);
+    QTest::mouseClick(find<QPushButton>(u"previewCopy"_s), Qt::LeftButton);
     QVERIFY(!find<QMessageBox>(u"useSecretsQuestion"_s));
     QCOMPARE(QGuiApplication::clipboard()->text(), text());
 }
@@ -187,7 +193,7 @@ void TestPreviewPanel::copiesRedactedTextUnasked()
 void TestPreviewPanel::savesForTheOwnerOnly()
 {
     m_workspace->selection.select(kWorker2);
-    QTest::mouseClick(find<QToolButton>(u"previewSave"_s), Qt::LeftButton);
+    QTest::mouseClick(find<QPushButton>(u"previewSave"_s), Qt::LeftButton);
     auto *dialog = find<QFileDialog>(u"previewSaveDialog"_s);
     QVERIFY(dialog);
     const QTemporaryDir folder;

@@ -77,11 +77,11 @@ void TestPreviewState::comparesWithTheDisk()
     state = makePreviewState(m_input);
     QCOMPARE(state.changeOf(kLonghornFile, Baseline::Disk), ChangeMark::Modified);
     const FileContent content = contentOf(m_input, state, kLonghornFile, FileView::DiskDifference);
-    QCOMPARE(content.language, u"Diff"_s);
-    QVERIFY(content.text.contains(u"\n-more: true"_s));
+    QCOMPARE(content.numbers.last().after, 0);
+    QVERIFY(content.text.contains(u"\nmore: true"_s));
     QCOMPARE(content.marks.size(), 1);
     QCOMPARE(content.marks.first().kind, CodeMark::Kind::Removed);
-    QCOMPARE(content.text.mid(content.marks.first().start, 6), u"-more:"_s);
+    QCOMPARE(content.text.mid(content.marks.first().start, 5), u"more:"_s);
 }
 
 void TestPreviewState::doesNotDenyADeployThatWasDestroyed()
@@ -102,7 +102,7 @@ void TestPreviewState::neverReadsEncryptedFiles()
     QCOMPARE(state.changeOf(kWorker1, Baseline::Disk), ChangeMark::None);
     QCOMPARE(state.changeOf(kWorker3, Baseline::Disk), ChangeMark::Added);
     const FileContent there = contentOf(m_input, state, kWorker1, FileView::DiskDifference);
-    QVERIFY(there.text.isEmpty());
+    QVERIFY(there.marks.isEmpty());
     QVERIFY(there.note.contains(where));
     const FileContent missing = contentOf(m_input, state, kWorker3, FileView::DiskDifference);
     QVERIFY(missing.note.contains(u"worker-3.sops.yaml"_s));
@@ -153,12 +153,22 @@ void TestPreviewState::marksLinesThatTheDeployBrings()
     m_input.castle.components.longhorn->replicas = 2;
     const PreviewState state = makePreviewState(m_input);
     const FileContent whole = contentOf(m_input, state, kLonghornFile, FileView::Whole);
-    QVERIFY(!whole.marks.isEmpty());
-    for (const CodeMark &mark : whole.marks) {
-        QCOMPARE(mark.kind, CodeMark::Kind::Added);
-        const QString line = whole.text.mid(mark.start, mark.end - mark.start);
-        QVERIFY2(line.contains(u": 2"_s), qPrintable(line));
+    const FileContent changes
+        = contentOf(m_input, state, kLonghornFile, FileView::DeployDifference, Lines::ChangesOnly);
+    const QStringList lines = changes.text.split(u'\n');
+    QCOMPARE_LT(lines.size(), whole.text.count(u'\n'));
+    for (qsizetype at = 0; at < changes.numbers.size(); ++at) { // the numbers are the file's own
+        if (const int number = changes.numbers.at(at).after; number > 0) {
+            QCOMPARE(lines.at(at), whole.text.section(u'\n', number - 1, number - 1));
+        }
     }
+    QMap<CodeMark::Kind, QString> marked;
+    for (const CodeMark &mark : changes.marks) {
+        marked[mark.kind] += changes.text.mid(mark.start, mark.end - mark.start);
+    }
+    QCOMPARE_GT(changes.changedLines, 0);
+    QCOMPARE(marked[CodeMark::Kind::RemovedWord], QString(changes.changedLines, u'3'));
+    QCOMPARE(marked[CodeMark::Kind::AddedWord], QString(changes.changedLines, u'2'));
     QCOMPARE(whole.text.toUtf8(), state.preview.find(kLonghornFile)->content);
     QVERIFY(contentOf(m_input, state, kWorker1, FileView::Whole).marks.isEmpty());
 }
@@ -169,7 +179,7 @@ void TestPreviewState::saysWhyThereIsNothingToCompare()
     const PreviewState state = makePreviewState(m_input);
     for (const FileView view : {FileView::DiskDifference, FileView::DeployDifference}) {
         const FileContent content = contentOf(m_input, state, kWorker1, view);
-        QVERIFY(content.text.isEmpty());
+        QVERIFY(content.marks.isEmpty());
         QVERIFY(!content.note.isEmpty());
     }
     QVERIFY(!contentOf(m_input, state, u"not/there"_s, FileView::Whole).note.isEmpty());

@@ -111,7 +111,7 @@ void TestTextPanel::keepsCursorAndViewWhenOthersChange()
     putCursorBehind(u"systemDisk: 40"_s);
     m_editor->centerCursor();
     const QTextCursor top = m_editor->cursorForPosition(QPoint(0, 0));
-    const QString topLine = top.block().text();
+    const QString topLine = top.block().text().replace(u"count: 3"_s, u"count: 5"_s);
     const QString before = m_editor->text().first(m_editor->textCursor().position()).right(14);
     QVERIFY(m_workspace->session.change(
         {u"Add"_s, {{u"metadata.protected"_s, u"true"_s}, {u"groups.worker.count"_s, u"5"_s}}}));

@@ -7,6 +7,7 @@
 #include "app/widgets/noticebar.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/mainwindow.h"
+#include "backends/engine/core/folders.h"
 #include "backends/lab/client/labprocess.h"
 #include "backends/lab/core/tickets.h"
 #include "backends/opening/target.h"
@@ -24,6 +25,7 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QDialog>
+#include <QDir>
 #include <QInputDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -213,9 +215,9 @@ void TestProviderDialog::importsHostsInOneStep()
     const int steps = m_window->workspace()->session.undoStack()->count();
 
     click(u"providerImport"_s);
-    QTRY_VERIFY(see<QInputDialog>(u"passphraseDialog"_s)); // the key file is locked
-    see<QInputDialog>(u"passphraseDialog"_s)->setTextValue(QString::fromLatin1(kPassphrase));
-    see<QInputDialog>(u"passphraseDialog"_s)->accept();
+    QTRY_VERIFY(see<QDialog>(u"passphraseDialog"_s)); // the key file is locked
+    see<QLineEdit>(u"passphrase"_s)->setText(QString::fromLatin1(kPassphrase));
+    see<QDialog>(u"passphraseDialog"_s)->accept();
     QTRY_VERIFY_WITH_TIMEOUT(!see(u"providerDialog"_s), kLong);
     const ProxmoxSettings provider = proxmoxOf(session().castle().providers.value(u"home"_s));
     QCOMPARE(provider.url, m_lab.url);
@@ -262,9 +264,9 @@ void TestProviderDialog::credentialsOfAnotherServerStayThere()
     openDialog();
     trust();
     click(u"providerConnect"_s); // with what is kept
-    QTRY_VERIFY(see<QInputDialog>(u"passphraseDialog"_s));
-    see<QInputDialog>(u"passphraseDialog"_s)->setTextValue(QString::fromLatin1(kPassphrase));
-    see<QInputDialog>(u"passphraseDialog"_s)->accept();
+    QTRY_VERIFY(see<QDialog>(u"passphraseDialog"_s));
+    see<QLineEdit>(u"passphrase"_s)->setText(QString::fromLatin1(kPassphrase));
+    see<QDialog>(u"passphraseDialog"_s)->accept();
     QTRY_VERIFY_WITH_TIMEOUT(see<QMessageBox>(u"allowQuestion"_s), kLong);
     QVERIFY(see<QMessageBox>(u"allowQuestion"_s)->informativeText().contains("192.0.2.7"_L1));
     see<QMessageBox>(u"allowQuestion"_s)->reject();
@@ -477,12 +479,10 @@ void TestProviderDialog::completesAddresses()
 
 void TestProviderDialog::isReachedFromEverywhere()
 {
-    auto *place = m_window->findChild<QComboBox *>(u"placeSelector"_s);
-    const int row = place->count() - 1;
-    place->setCurrentIndex(row);
-    Q_EMIT place->activated(row);
+    m_window->resize(1440, 900); // wide enough for both targets
+    click(u"targetReal"_s);
+    click(u"setup.provider.connect"_s);
     QTRY_VERIFY(see(u"providerDialog"_s));
-    QCOMPARE(place->currentData().toInt(), int(Place::Lab)); // a wish, not a place
     see<QDialog>(u"providerDialog"_s)->reject();
     QTRY_VERIFY(!see(u"providerDialog"_s));
     QVERIFY(m_window->workspace()->access.obstacleAt(Place::Providers).contains("Castle menu"_L1));

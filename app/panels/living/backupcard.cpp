@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/panels/living/backupcard.h"
+
+#include "app/widgets/parts.h"
+#include "app/workspace.h"
+#include "model/base/text.h"
+#include "model/health/rootcauses.h"
+
+#include <QAction>
+#include <QFrame>
+#include <QLabel>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
+{
+    auto *mark = new IconView(16);
+    QLabel *age = newParagraph({});
+    age->setObjectName(u"backupAge"_s);
+    QFrame *card = newFrame(u"tile"_s,
+        newColumn({newRow({mark, {age, 1}}),
+                      newRow({newButton(u"backUpNow"_s, backUp),
+                          newButton(u"restoreBackup"_s, restore),
+                          nullptr})},
+            8,
+            {14, 10, 14, 10}));
+    const auto refresh = [workspace, mark, age] {
+        const HealthModel &health = *workspace->monitor.health();
+        const BackupSummary backups = backupSummaryOf(health.items());
+        const int count = int(backups.volumes.size());
+        mark->setIcon(toneIcon(count == 0   ? Tone::Neutral
+                : backups.backedUp == count ? Tone::Ok
+                                            : Tone::Warning));
+        age->setText(count == 0 ? Text::tr("No Longhorn volumes were found.")
+                : backups.backedUp == 0
+                ? Text::tr("%n volume(s) without a backup", nullptr, count)
+                : Text::tr("Last backup %1, for %2 of %n volume(s)", nullptr, count)
+                      .arg(agoText(backups.oldest, health.now()))
+                      .arg(backups.backedUp));
+    };
+    refresh();
+    QObject::connect(&workspace->monitor, &CastleMonitor::changed, card, refresh);
+    return card;
+}
+
+} // namespace castello

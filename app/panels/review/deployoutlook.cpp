@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/panels/review/deployoutlook.h"
+
+#include "app/panels/review/impactcards.h"
+#include "app/workspace.h"
+#include "model/plan/plansummary.h"
+#include "qml/workspace/pendingedits.h"
+
+#include <QFrame>
+#include <QLabel>
+#include <QPushButton>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+DeployOutlook::DeployOutlook(Workspace *workspace)
+    : m_workspace(workspace)
+    , m_lines(newColumn({}, 4))
+    , m_plan(newButton(u"planButton"_s, tr("Check the impact")))
+{
+    setObjectName(u"deployOutlook"_s);
+    QFrame *card = newFrame(u"tile"_s,
+        newColumn({newLabel(tr("What Deploy will do"), u"title"_s), m_lines, m_plan},
+            6,
+            {12, 10, 12, 10}));
+    setLayout(newColumn({card}, 0, {12, 8, 12, 12}));
+    connect(m_plan, &QPushButton::clicked, this, [workspace] {
+        workspace->run.makePlan(Plan::Purpose::Deploy);
+    });
+    connect(&workspace->session, &DocumentSession::documentChanged, this, &DeployOutlook::refresh);
+    connect(&workspace->live, &LiveState::planChanged, this, &DeployOutlook::refresh);
+    connect(&workspace->run, &RunController::activityChanged, this, &DeployOutlook::refresh);
+    hide();
+    QMetaObject::invokeMethod(
+        this, &DeployOutlook::refresh, Qt::QueuedConnection); // it has no parent yet
+}
+
+void DeployOutlook::refresh()
+{
+    const LiveState &live = m_workspace->live;
+    const bool isPlanned = live.isPlanCurrent() && live.plan()->purpose == Plan::Purpose::Deploy;
+    clearLayout(m_lines);
+    if (isPlanned && live.plan()->hasChanges()) {
+        const ImpactBasis &basis = m_workspace->run.impactBasis();
+        m_lines->addWidget(
+            newParagraph(summarySentences(*live.plan(), basis.castle).first(), u"muted"_s));
+        for (const Impact &impact : impactOf(*live.plan(), basis).first(2)) {
+            QLabel *text = newParagraph(toneOf(impact.level) == Tone::Ok
+                    ? impact.detail
+                    : u"%1: %2"_s.arg(impact.title(), impact.headline));
+            setTone(text, toneOf(impact.level));
+            m_lines->addLayout(
+                newRow({new IconView(16, toneIcon(toneOf(impact.level))), {text, 1}}));
+        }
+    } else if (const auto edits = pendingEdits(m_workspace->session.castle(), live);
+        !isPlanned && !edits.isEmpty()) {
+        m_lines->addWidget(newParagraph(summaryOf(edits).replace(u"   "_s, u"\n"_s), u"muted"_s));
+    }
+    m_plan->setHidden(isPlanned);
+    m_plan->setEnabled(!m_workspace->run.isBusy());
+    setVisible(m_lines->count() > 0 && !live.isRunning());
+}
+
+} // namespace castello

@@ -1,0 +1,292 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/panels/setup/setuppage.h"
+
+#include "app/run/setupstatus.h"
+#include "app/widgets/itemmarks.h"
+#include "app/widgets/parts.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QFrame>
+#include <QHideEvent>
+#include <QLabel>
+#include <QLayout>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QShowEvent>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct TopicLook
+{
+    QString name; ///< in object names
+    QString glyph;
+    QString title;
+    QString purpose;
+};
+
+TopicLook topicLook(SetupTopic topic)
+{
+    switch (topic) {
+    case SetupTopic::CastleFile:
+        return {u"file"_s,
+            u"castle"_s,
+            SetupPage::tr("Castle file"),
+            SetupPage::tr("It describes the cluster, and holds no secrets.")};
+    case SetupTopic::KeyStore:
+        return {u"store"_s, u"lock"_s, SetupPage::tr("Key store"), {}};
+    case SetupTopic::Provider:
+        return {u"provider"_s,
+            u"host"_s,
+            SetupPage::tr("Server and credentials"),
+            SetupPage::tr("Castello creates the machines through the provider's API.")};
+    case SetupTopic::Addresses:
+        return {u"addresses"_s,
+            u"network"_s,
+            SetupPage::tr("Free IP addresses"),
+            SetupPage::tr("No other device may use the cluster's static addresses.")};
+    case SetupTopic::AgeKey:
+        return {u"age"_s,
+            u"key"_s,
+            SetupPage::tr("age key and its backup"),
+            SetupPage::tr("It decrypts every secret of the cluster.")};
+    case SetupTopic::Git:
+        return {u"git"_s,
+            u"repository"_s,
+            SetupPage::tr("Git repositories"),
+            SetupPage::tr("Castello pushes to them. Flux pulls the workloads.")};
+    case SetupTopic::DeployKey:
+        return {u"deployKey"_s,
+            u"flux"_s,
+            SetupPage::tr("Deploy key"),
+            SetupPage::tr("Flux needs it to read the workloads repository.")};
+    case SetupTopic::Secrets:
+        break;
+    }
+    return {u"secrets"_s,
+        u"lock"_s,
+        SetupPage::tr("Other secrets"),
+        SetupPage::tr("They are saved in the key store, never in the castle file.")};
+}
+
+/// The fix's part of an object name, and the text of its button.
+std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
+{
+    switch (fix) {
+    case SetupFix::SaveCastle:
+        return {u"save"_s, SetupPage::tr("Save")};
+    case SetupFix::ShowProblems:
+        return {u"problems"_s, SetupPage::tr("Show problems")};
+    case SetupFix::UsePassphraseFile:
+        return {u"file"_s, SetupPage::tr("Use a passphrase file…")};
+    case SetupFix::Connect:
+        return {u"connect"_s, isReady ? SetupPage::tr("Change…") : SetupPage::tr("Connect…")};
+    case SetupFix::EditItem:
+        return {u"edit"_s, SetupPage::tr("Edit the addresses")};
+    case SetupFix::CreateAgeKey:
+    case SetupFix::CreateClusterKey:
+    case SetupFix::CreateDeployKey:
+        return {u"create"_s, SetupPage::tr("Create the key")};
+    case SetupFix::ImportAgeKey:
+        return {u"import"_s, SetupPage::tr("Import…")};
+    case SetupFix::AddOperator:
+        return {u"add"_s, SetupPage::tr("Add my key")};
+    case SetupFix::BackUpAgeKey:
+        return {u"backUp"_s, SetupPage::tr("Back up…")};
+    case SetupFix::EditRepository:
+        return {u"url"_s, SetupPage::tr("Change the URL…")};
+    case SetupFix::TrustServer:
+        return {u"trust"_s, SetupPage::tr("Verify the server…")};
+    case SetupFix::CopyPublicKey:
+        return {u"copy"_s, SetupPage::tr("Copy public key")};
+    case SetupFix::EnterSecret:
+        return {u"enter"_s, isReady ? SetupPage::tr("Change…") : SetupPage::tr("Enter secret…")};
+    case SetupFix::CheckAgain:
+        break;
+    }
+    return {u"again"_s, SetupPage::tr("Test again")};
+}
+
+/// In the order of SetupState.
+constexpr std::array kSetupTones {
+    Tone::Ok, Tone::Warning, Tone::Neutral, Tone::Neutral, Tone::Error};
+
+QLabel *newStatePill(SetupState state)
+{
+    const QStringList texts {SetupPage::tr("Ready"),
+        SetupPage::tr("Warning"),
+        SetupPage::tr("Not checked"),
+        SetupPage::tr("To do"),
+        SetupPage::tr("Failed")};
+    return newPill(texts.at(int(state)),
+        state == SetupState::ToDo ? Tone::Warning : kSetupTones.at(size_t(state)));
+}
+
+QString progressText(const SetupStatus &status)
+{
+    return SetupPage::tr("%1 of %2 ready").arg(status.readyCount()).arg(status.checks().size());
+}
+
+} // namespace
+
+SetupPage::SetupPage(SetupStatus *status)
+    : m_status(status)
+    , m_title(newLabel({}, u"display"_s))
+    , m_count(newLabel({}, u"title"_s))
+    , m_progress(new QProgressBar)
+    , m_again(newButton(u"setupCheck"_s, tr("Check all again")))
+    , m_cards(newColumn({}))
+{
+    m_count->setObjectName(u"setupProgress"_s);
+    m_progress->setAccessibleName(tr("Progress of the set-up"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedWidth(180);
+    QPushButton *back = newButton(u"setupBack"_s, tr("‹ Back to the canvas"), u"link"_s);
+    QLabel *purpose = newParagraph(tr("Finish these steps, then press Deploy. Nothing here creates "
+                                      "a VM, and the simulated lab needs none of it."),
+        u"muted"_s);
+    QBoxLayout *head = newRow({{newColumn({m_title, purpose}, 2), 1},
+                                  newColumn({nullptr, m_count, m_progress, nullptr}, 4),
+                                  m_again},
+        20,
+        {0, 0, 0, 6});
+    QFrame *column = newFrame({}, newColumn({newRow({back, nullptr}), head, m_cards, nullptr}, 4));
+    column->setMaximumWidth(1200);
+    setLayout(newColumn({newScrollArea(
+        newFrame(u"ground"_s, newRow({nullptr, {column, 100}, nullptr}, 0, {16, 10, 16, 56})))}));
+    connect(back, &QPushButton::clicked, this, &SetupPage::backWanted);
+    connect(m_again, &QPushButton::clicked, status, &SetupStatus::checkAgain);
+    connect(status, &SetupStatus::changed, this, &SetupPage::refresh);
+}
+
+void SetupPage::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    m_status->setWatched(true);
+}
+
+void SetupPage::hideEvent(QHideEvent *event)
+{
+    QWidget::hideEvent(event);
+    m_status->setWatched(false);
+}
+
+void SetupPage::refresh()
+{
+    const QList<SetupCheck> checks = m_status->checks();
+    m_title->setText(m_status->title());
+    m_count->setText(m_status->isChecking() ? tr("Checking…") : progressText(*m_status));
+    m_progress->setMaximum(int(checks.size()));
+    m_progress->setValue(m_status->readyCount());
+    if (!isVisible() || std::exchange(m_shown, checks) == checks) {
+        return;
+    }
+    const QWidget *focus = window()->focusWidget();
+    const QString focused = isAncestorOf(focus) ? focus->objectName() : QString();
+    if (focused.startsWith(u"setup.")) {
+        m_again->setFocus(); // in case that button does not come back
+    }
+    clearLayout(m_cards);
+    const auto next = std::ranges::find_if_not(checks, &SetupCheck::isReady);
+    for (auto check = checks.cbegin(); check != checks.cend(); ++check) {
+        QWidget *card = newCard(*check, check == next);
+        m_cards->addWidget(card);
+        card->show();
+        if (auto *again = focused.isEmpty() ? nullptr : card->findChild<QWidget *>(focused)) {
+            again->setFocus();
+        }
+    }
+}
+
+QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
+{
+    const TopicLook look = topicLook(check.topic);
+    const Tone tone = kSetupTones.at(size_t(check.state()));
+    const bool isSingle = check.rows.size() == 1;
+    QLabel *text = newParagraph(isSingle ? check.rows.first().text : look.purpose, u"muted"_s);
+    text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    QLabel *pill = newStatePill(check.state());
+    pill->setObjectName(u"setupState."_s + look.name);
+    QBoxLayout *head = newRow({new IconView(20, toneIcon(tone)),
+                                  new IconView(32, itemTile(look.glyph)),
+                                  {newColumn({newLabel(look.title, u"heading"_s), text}, 0), 1},
+                                  pill},
+        14);
+    QBoxLayout *column = newColumn({head}, 6, {16, 11, 16, 11});
+    for (const SetupRow &row : check.rows) {
+        QLayout *fixes = newFixes(
+            check.topic, row, row.state > SetupState::Warning && std::exchange(isNext, false));
+        if (isSingle) {
+            head->addLayout(fixes);
+            continue;
+        }
+        QLabel *label = newLabel(row.label, u"title"_s);
+        label->setMinimumWidth(row.label.isEmpty() ? 0 : std::max(110, label->sizeHint().width()));
+        column->addLayout(newRow({label,
+                                     new IconView(16, toneIcon(kSetupTones.at(size_t(row.state)))),
+                                     {newParagraph(row.text, u"muted"_s), 1},
+                                     fixes},
+            8,
+            {80, 0, 0, 0}));
+    }
+    QFrame *card = newFrame(u"card"_s, column);
+    card->setAccessibleName(look.title + u": "_s + pill->text());
+    setTone(card, tone);
+    return card;
+}
+
+QLayout *SetupPage::newFixes(SetupTopic topic, const SetupRow &row, bool isNext)
+{
+    const bool isReady = row.state == SetupState::Ready;
+    QBoxLayout *buttons = newRow({});
+    for (const SetupFix fix : isReady ? row.fixes.mid(0, 1) : row.fixes) {
+        const auto [name, text] = fixLook(fix, isReady);
+        const bool isPerRow = topic == SetupTopic::Git || topic == SetupTopic::Secrets;
+        QPushButton *button
+            = newButton(u"setup.%1.%2"_s.arg(isPerRow ? row.argument : topicLook(topic).name, name),
+                text,
+                std::exchange(isNext, false) ? u"primary"_s : QString());
+        button->setAccessibleDescription(row.text);
+        button->setMinimumWidth(std::max(150, button->sizeHint().width()));
+        connect(button, &QPushButton::clicked, this, [this, fix, argument = row.argument] {
+            Q_EMIT fixWanted(fix, argument);
+        });
+        buttons->addWidget(button);
+    }
+    return buttons;
+}
+
+QWidget *newSetupSummary(SetupStatus *status, QAction *open)
+{
+    QLabel *title = newParagraph({}, u"title"_s);
+    QPushButton *button = newButton(u"openSetup"_s, open);
+    QBoxLayout *missing = newColumn({}, 4);
+    const auto refresh = [status, title, missing, button] {
+        clearLayout(missing);
+        for (const SetupCheck &check :
+            status->isChecked() ? status->checks() : QList<SetupCheck>()) {
+            if (!check.isReady() && missing->count() < 3) {
+                missing->addLayout(
+                    newRow({new IconView(14, toneIcon(kSetupTones.at(size_t(check.state())))),
+                        {newParagraph(topicLook(check.topic).title), 1}}));
+            }
+        }
+        title->setText(status->title());
+        button->setText(
+            status->isChecked() ? progressText(*status) : SetupPage::tr("Open the checklist"));
+    };
+    refresh();
+    QObject::connect(status, &SetupStatus::changed, title, refresh);
+    return newFrame({},
+        newColumn({newFrame(u"tile"_s, newColumn({title, missing, button}, 6, {10, 8, 10, 10}))},
+            0,
+            {10, 6, 10, 10}));
+}
+
+} // namespace castello

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/window/commands/discardcommand.h"
+
+#include "app/panels/canvas/canvasview.h"
+#include "app/widgets/parts.h"
+#include "app/window/actionregistry.h"
+#include "app/workspace.h"
+#include "backends/engine/workflow/impactbasis.h"
+#include "model/base/text.h"
+#include "model/edit/discard.h"
+
+#include <QAction>
+#include <QCursor>
+#include <QMenu>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+void addDiscardCommand(Workspace *workspace, ActionRegistry *actions, CanvasView *canvas)
+{
+    const auto showMenu = [workspace, canvas] {
+        DocumentSession *session = &workspace->session;
+        auto *menu = new QMenu(canvas->window());
+        menu->setObjectName(u"discardMenu"_s);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        const auto deployed
+            = readDeployedCastle(workspace->access.journalFolder(), session->path());
+        for (const DocumentChange &choice :
+            discardChoices(session->castle(), deployed.value_or(session->castle()))) {
+            menu->addAction(withoutMnemonic(choice.name), session, [session, choice] {
+                session->change(choice);
+            });
+        }
+        if (menu->isEmpty()) {
+            menu->addAction(deployed
+                        ? Text::tr("The castle was not edited since the last deploy.")
+                        : Text::tr("There is no deploy from this computer to compare with."))
+                ->setEnabled(false);
+        }
+        menu->popup(canvas->underMouse() ? QCursor::pos()
+                                         : canvas->mapToGlobal(QPoint(canvas->width() / 3, 48)));
+    };
+    const QAction *action = actions->add(u"edit.discard"_s,
+        Text::tr("Discard a pending edit…"),
+        Text::tr("Gives one item the settings of the last deploy again"),
+        canvas,
+        showMenu);
+    QObject::connect(
+        canvas->viewModel(), &CanvasViewModel::discardWanted, action, &QAction::trigger);
+}
+
+} // namespace castello

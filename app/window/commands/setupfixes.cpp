@@ -1,0 +1,265 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "app/window/commands/setupfixes.h"
+
+#include "app/widgets/confirmation.h"
+#include "app/widgets/formdialog.h"
+#include "app/window/commands/secretcommands.h"
+#include "backends/engine/core/site.h"
+#include "backends/engine/secrets/fluxkeys.h"
+#include "backends/git/gitaccess.h"
+#include "backends/git/knownhosts.h"
+#include "backends/opening/setup/keyentries.h"
+#include "model/base/text.h"
+#include "model/castle/leafwriter.h"
+#include "model/edit/castlechange.h"
+#include "model/edit/itempath.h"
+#include "model/edit/operators.h"
+
+#include <QClipboard>
+#include <QDialog>
+#include <QDir>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QUrl>
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+GitRepository &repositoryIn(Castle &castle, const QString &key)
+{
+    return key == u"workloads" ? *castle.gitops.workloads : *castle.gitops.infrastructure;
+}
+
+/// Git hosts show `git@host:path`, which Flux does not accept.
+QString asRepositoryUrl(QString typed)
+{
+    static const QRegularExpression shortForm(uR"(\A([\w.-]+@[\w.-]+):/?)"_s);
+    return typed.replace(shortForm, uR"(ssh://\1/)"_s);
+}
+
+/// Returns the cluster's recipient, or the public deploy key.
+Async<QString> createFluxKey(SiteRequest request, SetupFix which, std::stop_token stop)
+{
+    const auto site = openRealFiles(request);
+    if (!site) {
+        co_return std::unexpected(site.error());
+    }
+    if (which == SetupFix::CreateClusterKey) {
+        co_return co_await ensureClusterIdentity(*site, stop);
+    }
+    CASTELLO_CO_TRY(keys, ensureFluxKeys(*site, {}, stop));
+    co_return QString::fromUtf8(keys.deployKey).trimmed();
+}
+
+Async<QString> saveAgeKey(SiteRequest request, QString file)
+{
+    CASTELLO_CO_CHECK(backUpAgeKey(request.keys, file, request.file));
+    co_return Text::tr(
+        "Your age key is in %1, not encrypted. Keep that file safe, and on another device.")
+        .arg(QDir::toNativeSeparators(file));
+}
+
+} // namespace
+
+SetupFixes::SetupFixes(const Context &context)
+    : JobCommands(context, u"setupMessage"_s)
+    , m_secrets(new SecretCommands(context))
+{ }
+
+void SetupFixes::checkAgain()
+{
+    Q_EMIT m_workspace->access.keysChanged();
+}
+
+void SetupFixes::apply(SetupFix fix, const QString &argument)
+{
+    switch (fix) {
+    case SetupFix::SaveCastle:
+        m_actions->action(m_workspace->session.castle().id ? u"file.save"_s : u"file.saveAs"_s)
+            ->trigger();
+        break;
+    case SetupFix::ShowProblems:
+        m_actions->action(u"go.problems"_s)->trigger();
+        break;
+    case SetupFix::UsePassphraseFile:
+        askForPassphraseFile();
+        break;
+    case SetupFix::Connect:
+        Q_EMIT connectWanted(argument);
+        break;
+    case SetupFix::EditItem:
+        m_workspace->selection.reveal(itemOf(argument));
+        m_actions->action(u"go.inspector"_s)->trigger();
+        break;
+    case SetupFix::AddOperator:
+        addOperator(argument);
+        break;
+    case SetupFix::EditRepository:
+        editRepository(argument);
+        break;
+    case SetupFix::CopyPublicKey:
+        QGuiApplication::clipboard()->setText(argument);
+        succeed(tr("The public key is on the clipboard."), true);
+        break;
+    case SetupFix::EnterSecret:
+        m_secrets->askForSecret(argument);
+        break;
+    case SetupFix::CheckAgain:
+        checkAgain();
+        break;
+    default:
+        const auto site = m_workspace->access.livingSite();
+        site ? applyAtSite(fix, argument, *site) : fail(site.error());
+    }
+}
+
+void SetupFixes::applyAtSite(SetupFix fix, const QString &argument, const SiteRequest &site)
+{
+    if (fix == SetupFix::CreateAgeKey) {
+        addKey(site, {});
+    } else if (fix == SetupFix::ImportAgeKey) {
+        askForPath(m_parent,
+            tr("Choose your age key file"),
+            PathKind::ExistingFile,
+            QDir::homePath(),
+            [this, site](const QString &file) { addKey(site, file); });
+    } else if (fix == SetupFix::BackUpAgeKey) {
+        askForPath(m_parent,
+            tr("Back up the age key"),
+            PathKind::NewFile,
+            QDir::home().filePath(u"castello.agekey"_s),
+            [this, site](const QString &file) {
+                start<QString>(
+                    tr("Saving the key…"),
+                    [=](const Say &, const std::stop_token &) { return saveAgeKey(site, file); },
+                    [this](const QString &text) {
+                        succeed(text);
+                        checkAgain();
+                    });
+            });
+    } else if (fix == SetupFix::TrustServer) {
+        Castle castle = site.castle;
+        verifyServer(repositoryIn(castle, argument).remote);
+    } else {
+        start<QString>(
+            tr("Saving the key…"),
+            [=](const Say &, const std::stop_token &stop) {
+                return createFluxKey(site, fix, stop);
+            },
+            [this, fix](const QString &key) {
+                if (fix == SetupFix::CreateClusterKey) {
+                    m_workspace->session.change(
+                        {tr("Set the cluster's age key"), {{u"secrets.cluster"_s, textYaml(key)}}});
+                }
+                checkAgain();
+            });
+    }
+}
+
+void SetupFixes::askForPassphraseFile()
+{
+    auto *dialog = new FormDialog(m_parent,
+        u"keyFileDialog"_s,
+        tr("Use a passphrase file"),
+        tr("Castello then stores your secrets in one encrypted file instead of the system "
+           "keychain. You choose its passphrase when the first secret is saved."),
+        tr("Use this file"));
+    const QLineEdit *path = dialog->addField(u"keyFilePath"_s,
+        tr("New or existing file"),
+        QDir::toNativeSeparators(QDir::home().filePath(u"castello-keys.age"_s)));
+    dialog->setCheck([path] {
+        const QFileInfo file(path->text().trimmed());
+        return file.isAbsolute() && !file.isDir() ? QString()
+                                                  : tr("Enter the full path of a file.");
+    });
+    connect(dialog, &QDialog::accepted, this, [this, path] {
+        Q_EMIT keyStoreChosen(u"file:"_s + path->text().trimmed());
+    });
+    dialog->open();
+}
+
+void SetupFixes::addOperator(const QString &recipient)
+{
+    const SecretsSettings &secrets = m_workspace->session.castle().secrets;
+    if (!secrets.operators.contains(recipient)) {
+        m_workspace->session.change(
+            {Text::tr("Make me an operator"), {withOperator(secrets, recipient)}});
+    }
+}
+
+void SetupFixes::addKey(const SiteRequest &site, const QString &file)
+{
+    start<QString>(
+        tr("Saving the key…"),
+        [=](const Say &, const std::stop_token &) { return addAgeKey(site.keys, file); },
+        [this](const QString &recipient) {
+            addOperator(recipient);
+            checkAgain();
+        });
+}
+
+void SetupFixes::editRepository(const QString &key)
+{
+    Castle before = m_workspace->session.castle();
+    auto *dialog = new FormDialog(m_parent,
+        u"repositoryDialog"_s,
+        key == u"workloads" ? tr("Workloads repository") : tr("Infrastructure repository"),
+        tr("Create the repository at your Git host first; it can be empty. An SSH URL uses your "
+           "ssh-agent or the keys in ~/.ssh. For an HTTPS URL, the checklist asks for a token."),
+        tr("Test connection"));
+    QLineEdit *url
+        = dialog->addField(u"repositoryUrl"_s, u"URL"_s, repositoryIn(before, key).remote);
+    url->selectAll();
+    dialog->setCheck([=, this] {
+        Castle after = before;
+        GitRepository &repository = repositoryIn(after, key);
+        repository.remote = asRepositoryUrl(url->text().trimmed());
+        if (repository.remote.startsWith(u"https://") && repository.credentials.isEmpty()) {
+            repository.credentials = u"git"_s;
+        }
+        const DocumentChange edit = changeBetween(tr("Change the repository"), before, after);
+        CastleDocument trial = m_workspace->session.document();
+        const auto tried = trial.change(edit);
+        for (const Diagnostic &finding : trial.diagnostics()) {
+            if (finding.severity == Severity::Error
+                && finding.subject.startsWith(u"gitops."_s + key)) {
+                return finding.summary + u'\n' + finding.detail;
+            }
+        }
+        if (tried && !edit.edits.isEmpty()) {
+            m_workspace->session.change(edit);
+        }
+        return tried.error_or(Error()).message;
+    });
+    connect(dialog, &QDialog::accepted, this, &SetupFixes::checkAgain);
+    dialog->open();
+}
+
+void SetupFixes::verifyServer(const QString &url)
+{
+    start<QByteArray>(
+        tr("Reading the server's SSH key…"),
+        [url](const Say &, const std::stop_token &stop) { return readHostKey(url, stop); },
+        [this, url](const QByteArray &key) {
+            confirm(m_parent,
+                {u"trustGitServer"_s,
+                    tr("Trust the SSH key of %1?").arg(QUrl(url).host()),
+                    tr("Compare this fingerprint with those that your Git host "
+                       "publishes:\n\n%1\n\nThe key is added to ~/.ssh/known_hosts, and Flux will "
+                       "trust it too.")
+                        .arg(sshFingerprint(key)),
+                    tr("&Trust")},
+                [this, url, key] {
+                    const auto trusted = trustHostKey(url, key);
+                    trusted ? checkAgain() : fail(trusted.error());
+                });
+        });
+}
+
+} // namespace castello

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/window/commands/jobcommands.h"
+#include "backends/opening/setup/setupchecks.h"
+
+namespace castello {
+
+class SecretCommands;
+
+/// Does what the buttons of the set-up checklist offer.
+class SetupFixes : public JobCommands
+{
+    Q_OBJECT
+public:
+    explicit SetupFixes(const Context &context);
+
+    void apply(SetupFix fix, const QString &argument);
+
+Q_SIGNALS:
+    void connectWanted(const QString &provider);
+    void keyStoreChosen(const QString &name);
+
+private:
+    void applyAtSite(SetupFix fix, const QString &argument, const SiteRequest &site);
+    void askForPassphraseFile();
+    void addOperator(const QString &recipient);
+    void addKey(const SiteRequest &site, const QString &file);
+    void editRepository(const QString &key);
+    void verifyServer(const QString &url);
+    void checkAgain();
+
+    SecretCommands *m_secrets;
+};
+
+} // namespace castello
