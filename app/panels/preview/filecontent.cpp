@@ -132,12 +132,12 @@ FileContent contentOf(const PreviewInput &input,
 
 FileContent editedContentOf(const PreviewState &state, const QString &path)
 {
-    const auto contentIn = [&path](const Preview &preview) {
+    const auto bytesOf = [&path](const Preview &preview) {
         const GeneratedFile *file = preview.find(path);
         return file == nullptr ? QByteArray() : file->content;
     };
-    const QByteArray after = contentIn(state.preview);
-    const QByteArray before = state.beforeEdit ? contentIn(*state.beforeEdit) : after;
+    const QByteArray after = bytesOf(state.preview);
+    const QByteArray before = state.beforeEdit ? bytesOf(*state.beforeEdit) : after;
     FileContent content;
     for (const DiffLine &line :
         diffLines(before.isEmpty() ? after : before, after)) { // a new file has no marks
