@@ -20,6 +20,7 @@ target_sources(castello_app PRIVATE
     cli/commands/keys.cpp
     cli/commands/kubeconfig.cpp
     cli/commands/lab.cpp
+    cli/commands/migrate.cpp
     cli/commands/operate.cpp
     cli/commands/plan.cpp
     cli/commands/podaccess.cpp
@@ -34,6 +35,7 @@ target_sources(castello_app PRIVATE
     cli/inputreader.cpp
     cli/interrupt.cpp
     cli/opencastle.cpp
+    cli/optionhelp.cpp
     cli/progress.cpp
     cli/runsite.cpp
     cli/savedplan.cpp

@@ -687,11 +687,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced.</source>
+        <source>an AWS access key</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>an AWS access key</source>
+        <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced. In a patch, write $(secret:patch-NAME).</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1503,6 +1503,49 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
 </context>
 <context>
+    <name>castello::ExtensionsDialog</name>
+    <message>
+        <source>Extensions of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines that already run get a change by a rolling upgrade.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Extensions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle is offline, so this is Castello&apos;s own list.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asking the Image Factory…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory&apos;s list for Talos %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory did not answer, so this is Castello&apos;s own list.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not in this list</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::FieldRow</name>
     <message>
         <source>Reset %1</source>
@@ -1518,6 +1561,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>inherited from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name of the disk</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -2909,14 +2956,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>a castle encrypts disks by nodeID or a KMS, not by a TPM or a passphrase; see cluster.diskEncryption</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>this extension is not built into the image of a castle</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>may have extensions that a castle&apos;s image lacks</source>
         <translation type="unfinished"></translation>
     </message>
@@ -3105,6 +3144,38 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>a new one, so no existing VM belongs to this cluster; see the command “adopt”, or where Castello made them, set the id from their notes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no gateway is known; write the address of your router</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the addresses of a group follow each other, and IPv6 addresses end like the IPv4 ones</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is the same machine as %1, by the end of its name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this VM matches no node by name or address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a castle encrypts disks by nodeID, a KMS, or a TPM with Secure Boot; see cluster.diskEncryption</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not an official extension</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is encrypted, unresolved or a secret</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a device needs a resource mapping in Proxmox; name that in pciDevices or usbDevices</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3445,6 +3516,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>mixed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose from a list</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose from a list (Alt+Down in the field)</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3947,6 +4026,53 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <name>castello::MessageBar</name>
     <message>
         <source>Dismiss this message</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::MigrateCommand</name>
+    <message>
+        <source>Migrate a machine…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Moves the VM of a machine to another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines in a cloud cannot be migrated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No machine is deployed yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Migrate a machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The review shows whether the machine keeps running. Nothing moves before you confirm it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no other host. Add one from the palette.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5586,6 +5712,66 @@ Click to add it, or drag it onto the canvas.</source>
         <source>a volume that cannot be created, mounted or shared</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a device that is not a resource mapping, or too many devices</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a login for a chart, and no SOPS key to deliver it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a raw disk for Longhorn</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a module, service or chart without its extension</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a malformed extension name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an extension that Castello does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a group without any gateway</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kernel arguments that cannot be applied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a network that cannot carry the pod traffic</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a patch that tries to change the image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a key store entry that patches may not read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a probable secret in a patch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a proxy that Flux does not use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a malformed proxy URL or exception</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a value in typographic quotes</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -7062,6 +7248,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>Remove %1 from Longhorn</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Migrate VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::StepAttempts</name>
@@ -7180,10 +7370,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>“%1” must be %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>a mapping, that is keys with values</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7664,10 +7850,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is on %2, the castle says %3; it stays where it is</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>machines of %1 keep the names that they were made with: %2</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7689,10 +7871,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7998,10 +8176,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Nothing gives the ingress an address, and it waits for one for ever</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Write free addresses of a network as components.metallb.pool.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -16089,10 +16263,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 runs on %2, but the castle places it on %3. A deploy does not migrate VMs.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Provider</source>
         <translation type="unfinished"></translation>
     </message>
@@ -17035,10 +17205,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The cluster needs its own age key to decrypt the applications&apos; secrets.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1: missing.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -17371,6 +17537,465 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Failure drills</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a mapping, for example {disk: ssd}</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” must start with v, as in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This line is indented with no-break spaces; use ordinary spaces</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Put a space after the colon, as in “cores: 4”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secret in a Talos patch</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pool must be one range, or one IPv4 range and one IPv6 range</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a GPU worker</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add Tailscale to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add Tailscale to all machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use lowercase letters, digits and dashes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The group already has a disk “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the disk %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These machines already have Tailscale</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>with %1, the host %2 runs %3 of %4 etcd members; the cluster loses its quorum if that host fails</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>with %1, the host %2 holds all replicas of these volumes: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot migrate machines; add a machine at the new place and remove the old one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 can only migrate between the hosts of the provider %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot migrate live, because %2. It is shut down until it has arrived on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 migrates live to %2 and keeps running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 migrates to %2 while it is off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is on %2, the castle says %3; it stays where it is until you migrate it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secure Boot cannot be switched for %1, which already exists. Write the old value again, and add a new group with the other value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>left out: they depend on your own hardware or network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>each new machine installs them and reboots once; a GPU driver needs an instance type with that GPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A VM can have at most %1 such devices</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not the name of a resource mapping</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An API token may not use device IDs. Create a mapping in Proxmox under Datacenter, Resource Mappings, and write its name.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secure Boot installs from the signed ISO; remove the provider&apos;s template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clones of a template can install extensions and kernel arguments from Talos v1.13 on; upgrade Talos, or remove the provider&apos;s template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has a PCI or USB device</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its CPU type “%1” depends on the processor of the host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the disk %1 is on %2, the castle says %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the device %1 was added by hand</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has a PCI or USB device without a resource mapping, so it cannot migrate; remove the device in Proxmox first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a linked clone on local storage, so it cannot migrate; move its system disk to another storage in Proxmox first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it has snapshots on local storage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write free addresses of a network as components.metallb.pool, or set components.traefik.tunnel if a tunnel brings the traffic.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This must name a key store entry that starts with “registry”, such as registry-charts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A login is never sent over http://; use https:// for the repository</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux fetches %1 without its login, because the cluster has no SOPS key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the key with “castello identity cluster”, or in the set-up checklist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Services get IPv6 addresses only with cluster.dualStack: true</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pool contains %1, which a machine or the gateway uses; choose another range</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello does not know the extension %1; the deploy checks it with the Image Factory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not the name of an extension; write it like siderolabs/i915</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not one kernel argument; write a list such as [iommu=pt, &quot;console=ttyS0,115200&quot;]</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The installer of Talos v1.9 drops kernel arguments; use Talos v1.10 or later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the extension %2, which the image of “%3” lacks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add %1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disk images and upgrades ignore the installer and kernel arguments of this patch; use the keys extensions and kernelArgs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn needs a file system on this disk; remove “format: none”, or give the raw disk another name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machines of “%1” have no TPM; set secureBoot: true for the group</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn on Secure Boot for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store the value with “castello secret set patch-NAME”, and write $(secret:patch-NAME) in the patch.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A patch can only refer to key store entries whose names start with “patch-”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This patch seems to contain a secret in plaintext</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This proxy reaches the machines, but not Flux; set cluster.proxy instead</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These groups have no gateway, so they cannot pull images from the internet: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the address of your router as networks.%1.gateway.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the proxy as a URL without a login, such as http://proxy.example.org:3128</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a host, domain or subnet; write a list such as [.example.org, 10.0.0.0/8]</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux does not send SSH through an HTTP proxy; allow SSH to this server in your firewall</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no network “%1”; choose one of: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A network for Longhorn needs IPv4 addresses and “cni: flannel”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect the group “%1” to the network %2, which carries all traffic between pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These typographic quotes become part of the value; write &quot; or no quotes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use straight quotes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write a colon instead of “=”, as in “cores: 4”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove “#” and the rest of this URL; only a web browser needs that part</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This value contains a colon; put the value in quotes, or start a new line for the second key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This line has no key; write “key: value”, or start a comment with “#”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The indentation of this line does not match line %1; start the keys of one mapping in the same column</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is an unresolved Git conflict; keep one version and remove the conflict markers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The aliases expand to more than 4 MiB of text; use fewer aliases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the key store entry “%1” is written to Git, encrypted with SOPS, as the login of the chart %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Image Factory has no extension %1 for Talos %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>remove it, or choose a version of Talos that has it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>did you mean %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a Talos patch needs a secret, and %1 has no “%2”; %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 started its previous image again, so the upgrade stops. Check its console, change extensions or kernelArgs, and deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory %1 did not list the extensions of Talos %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs its own age key to decrypt the secrets of applications and charts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The groups have different images, so the file must have the name of its image. Save %1 as %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>set it up in Proxmox under Datacenter, Resource Mappings, or place the machine on another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the host %1 has no device in the resource mapping %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the resource mapping %2 does not match the hardware of %1: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the resource mapping %1 is for mediated devices, which Castello cannot attach</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>use a mapping of whole devices or of SR-IOV functions</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>the resource mapping %2 has %n device(s) on %1, too few for: %3</source>
+        <translation>
+            <numerusform>the resource mapping %2 has %n device on %1, too few for: %3</numerusform>
+            <numerusform>the resource mapping %2 has %n devices on %1, too few for: %3</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>free a device first, add one to the mapping, or place the machine on another host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 did not arrive on %2; see its tasks and HA rules in Proxmox, and migrate again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is still off. A deploy without the migration starts it where it is</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Media server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>GPU, Tailscale, raw disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>GPU worker, %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A worker with the drivers for this GPU. It gets its device from the resource mapping “gpu”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Joins a group, or all machines, to your tailnet. The auth key stays in the key store.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Raw disk %1, %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Disk %1, %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Extensions: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kernel arguments: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 runs on %2, but the castle places it on %3. Use “Migrate a machine” to move it there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>proxy %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Behind a tunnel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>tunnel</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>migrate a machine&apos;s VM to another host, and update the file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has no machine “%1”; its machines are: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle has other changes that are not deployed; nothing was done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy them first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Machines in a cloud cannot be migrated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name, such as data, to add a disk to each machine. Then set its size, storage and format.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New data disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Other images are still missing; run the command without a file to list them.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

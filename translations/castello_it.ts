@@ -689,12 +689,12 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Qui sembra esserci %1 in chiaro; da rimuovere</translation>
     </message>
     <message>
-        <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced.</source>
-        <translation>I file di castello finiscono in Git. Tieni i segreti nell&apos;archivio delle chiavi e indica qui il nome della voce. Un segreto finito in un commit va sostituito.</translation>
-    </message>
-    <message>
         <source>an AWS access key</source>
         <translation>una chiave di accesso AWS</translation>
+    </message>
+    <message>
+        <source>Castle files go to Git. Keep secrets in the key store and name the entry here. A secret that was committed must be replaced. In a patch, write $(secret:patch-NAME).</source>
+        <translation>I file dei castelli finiscono in Git. Tieni i segreti nell&apos;archivio delle chiavi e indica qui il nome della voce. Un segreto già incluso in un commit va sostituito. In una patch, scrivi $(secret:patch-NOME).</translation>
     </message>
 </context>
 <context>
@@ -1505,6 +1505,49 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     </message>
 </context>
 <context>
+    <name>castello::ExtensionsDialog</name>
+    <message>
+        <source>Extensions of %1</source>
+        <translation>Estensioni di %1</translation>
+    </message>
+    <message>
+        <source>Machines that already run get a change by a rolling upgrade.</source>
+        <translation>Le macchine già in esecuzione ricevono la modifica con un aggiornamento progressivo.</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Applica</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Cerca</translation>
+    </message>
+    <message>
+        <source>Extensions</source>
+        <translation>Estensioni</translation>
+    </message>
+    <message>
+        <source>The castle is offline, so this is Castello&apos;s own list.</source>
+        <translation>Il castello è offline, quindi questo è l&apos;elenco di Castello.</translation>
+    </message>
+    <message>
+        <source>Asking the Image Factory…</source>
+        <translation>Richiesta all’Image Factory…</translation>
+    </message>
+    <message>
+        <source>The Image Factory&apos;s list for Talos %1.</source>
+        <translation>L&apos;elenco della Image Factory per Talos %1.</translation>
+    </message>
+    <message>
+        <source>The Image Factory did not answer, so this is Castello&apos;s own list.</source>
+        <translation>La Image Factory non ha risposto, quindi questo è l&apos;elenco di Castello.</translation>
+    </message>
+    <message>
+        <source>Not in this list</source>
+        <translation>Non è in questo elenco</translation>
+    </message>
+</context>
+<context>
     <name>castello::FieldRow</name>
     <message>
         <source>Reset %1</source>
@@ -1521,6 +1564,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>inherited from %1</source>
         <translation>ereditato da %1</translation>
+    </message>
+    <message>
+        <source>Name of the disk</source>
+        <translation>Nome del disco</translation>
     </message>
 </context>
 <context>
@@ -2917,14 +2964,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>per una seconda famiglia imposta cluster.dualStack, e ipv6 della rete</translation>
     </message>
     <message>
-        <source>a castle encrypts disks by nodeID or a KMS, not by a TPM or a passphrase; see cluster.diskEncryption</source>
-        <translation>un castello cifra i dischi con nodeID o un KMS, non con un TPM o una passphrase; vedi cluster.diskEncryption</translation>
-    </message>
-    <message>
-        <source>this extension is not built into the image of a castle</source>
-        <translation>questa estensione non viene inclusa nell’immagine di un castello</translation>
-    </message>
-    <message>
         <source>may have extensions that a castle&apos;s image lacks</source>
         <translation>può avere estensioni che mancano all’immagine di un castello</translation>
     </message>
@@ -3110,6 +3149,38 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>a new one, so no existing VM belongs to this cluster; see the command “adopt”, or where Castello made them, set the id from their notes</source>
         <translation>uno nuovo, quindi nessuna VM esistente appartiene al castello; vedi il comando “adopt” oppure, se le ha create Castello, imposta l&apos;id dalle loro note</translation>
+    </message>
+    <message>
+        <source>no gateway is known; write the address of your router</source>
+        <translation>nessun gateway noto; scrivi l&apos;indirizzo del tuo router</translation>
+    </message>
+    <message>
+        <source>the addresses of a group follow each other, and IPv6 addresses end like the IPv4 ones</source>
+        <translation>gli indirizzi di un gruppo sono consecutivi, e quelli IPv6 terminano come quelli IPv4</translation>
+    </message>
+    <message>
+        <source>is the same machine as %1, by the end of its name</source>
+        <translation>è la stessa macchina di %1, in base alla parte finale del nome</translation>
+    </message>
+    <message>
+        <source>this VM matches no node by name or address</source>
+        <translation>questa VM non corrisponde a nessun nodo per nome o indirizzo</translation>
+    </message>
+    <message>
+        <source>a castle encrypts disks by nodeID, a KMS, or a TPM with Secure Boot; see cluster.diskEncryption</source>
+        <translation>un castello cifra i dischi con nodeID, un KMS o un TPM con Secure Boot; vedi cluster.diskEncryption</translation>
+    </message>
+    <message>
+        <source>is not an official extension</source>
+        <translation>non è un&apos;estensione ufficiale</translation>
+    </message>
+    <message>
+        <source>is encrypted, unresolved or a secret</source>
+        <translation>è cifrato, non risolto o un segreto</translation>
+    </message>
+    <message>
+        <source>a device needs a resource mapping in Proxmox; name that in pciDevices or usbDevices</source>
+        <translation>un dispositivo richiede una mappatura di risorse in Proxmox; indicala in pciDevices o usbDevices</translation>
     </message>
 </context>
 <context>
@@ -3450,6 +3521,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>mixed</source>
         <translation>valori diversi</translation>
+    </message>
+    <message>
+        <source>Choose from a list</source>
+        <translation>Scegli da un elenco</translation>
+    </message>
+    <message>
+        <source>Choose from a list (Alt+Down in the field)</source>
+        <translation>Scegli da un elenco (Alt+Giù nel campo)</translation>
     </message>
 </context>
 <context>
@@ -3952,6 +4031,53 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Dismiss this message</source>
         <translation>Chiudi questo messaggio</translation>
+    </message>
+</context>
+<context>
+    <name>castello::MigrateCommand</name>
+    <message>
+        <source>Migrate a machine…</source>
+        <translation>Migra una macchina…</translation>
+    </message>
+    <message>
+        <source>Moves the VM of a machine to another host</source>
+        <translation>Sposta la VM di una macchina su un altro host</translation>
+    </message>
+    <message>
+        <source>Machines in a cloud cannot be migrated</source>
+        <translation>Le macchine in un cloud non si possono migrare</translation>
+    </message>
+    <message>
+        <source>No machine is deployed yet</source>
+        <translation>Non è ancora stato eseguito il deploy di nessuna macchina</translation>
+    </message>
+    <message>
+        <source>Migrate a machine</source>
+        <translation>Migra una macchina</translation>
+    </message>
+    <message>
+        <source>The review shows whether the machine keeps running. Nothing moves before you confirm it.</source>
+        <translation>La revisione mostra se la macchina resta in esecuzione. Nulla viene spostato prima della tua conferma.</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Rivedi…</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Macchina</translation>
+    </message>
+    <message>
+        <source>New host</source>
+        <translation>Nuovo host</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 su %2</translation>
+    </message>
+    <message>
+        <source>The castle has no other host. Add one from the palette.</source>
+        <translation>Il castello non ha altri host. Aggiungine uno dalla tavolozza.</translation>
     </message>
 </context>
 <context>
@@ -5592,6 +5718,66 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>a volume that cannot be created, mounted or shared</source>
         <translation>un volume che non si può creare, montare o condividere</translation>
     </message>
+    <message>
+        <source>a device that is not a resource mapping, or too many devices</source>
+        <translation>un dispositivo che non è una mappatura di risorse, o troppi dispositivi</translation>
+    </message>
+    <message>
+        <source>a login for a chart, and no SOPS key to deliver it</source>
+        <translation>credenziali per un chart senza una chiave SOPS per consegnarle</translation>
+    </message>
+    <message>
+        <source>a raw disk for Longhorn</source>
+        <translation>un disco raw per Longhorn</translation>
+    </message>
+    <message>
+        <source>a module, service or chart without its extension</source>
+        <translation>un modulo, servizio o chart senza la sua estensione</translation>
+    </message>
+    <message>
+        <source>a malformed extension name</source>
+        <translation>un nome di estensione non valido</translation>
+    </message>
+    <message>
+        <source>an extension that Castello does not know</source>
+        <translation>un&apos;estensione che Castello non conosce</translation>
+    </message>
+    <message>
+        <source>a group without any gateway</source>
+        <translation>un gruppo senza alcun gateway</translation>
+    </message>
+    <message>
+        <source>kernel arguments that cannot be applied</source>
+        <translation>argomenti del kernel che non si possono applicare</translation>
+    </message>
+    <message>
+        <source>a network that cannot carry the pod traffic</source>
+        <translation>una rete che non può trasportare il traffico dei pod</translation>
+    </message>
+    <message>
+        <source>a patch that tries to change the image</source>
+        <translation>una patch che tenta di cambiare l&apos;immagine</translation>
+    </message>
+    <message>
+        <source>a key store entry that patches may not read</source>
+        <translation>una voce dell&apos;archivio delle chiavi che le patch non possono leggere</translation>
+    </message>
+    <message>
+        <source>a probable secret in a patch</source>
+        <translation>un probabile segreto in una patch</translation>
+    </message>
+    <message>
+        <source>a proxy that Flux does not use</source>
+        <translation>un proxy che Flux non usa</translation>
+    </message>
+    <message>
+        <source>a malformed proxy URL or exception</source>
+        <translation>un URL o un&apos;eccezione del proxy non validi</translation>
+    </message>
+    <message>
+        <source>a value in typographic quotes</source>
+        <translation>un valore tra virgolette tipografiche</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -7073,6 +7259,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>Remove %1 from Longhorn</source>
         <translation>Rimuovere %1 da Longhorn</translation>
     </message>
+    <message>
+        <source>Migrate VM %1</source>
+        <translation>Migra la VM %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::StepAttempts</name>
@@ -7192,10 +7382,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>“%1” must be %2</source>
         <translation>“%1” deve essere %2</translation>
-    </message>
-    <message>
-        <source>a mapping, that is keys with values</source>
-        <translation>una mappa, cioè chiavi con valori</translation>
     </message>
     <message>
         <source>a list, for example [a, b]</source>
@@ -7675,10 +7861,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>la VM %1 non è nostra e resta</translation>
     </message>
     <message>
-        <source>%1 is on %2, the castle says %3; it stays where it is</source>
-        <translation>%1 si trova su %2, il castello dice %3; resta dov&apos;è</translation>
-    </message>
-    <message>
         <source>machines of %1 keep the names that they were made with: %2</source>
         <translation>le macchine di %1 mantengono il nome con cui sono state create: %2</translation>
     </message>
@@ -7701,10 +7883,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>%1 runs Kubernetes %2, and the castle names the older %3, to which a cluster cannot go back; write %2 as versions.kubernetes</source>
         <translation>%1 esegue Kubernetes %2, mentre il castello indica la versione precedente %3, a cui un cluster non può tornare; scrivi %2 come versions.kubernetes</translation>
-    </message>
-    <message>
-        <source>the castle needs the system extension %1 now, which the Talos on %2 lacks; “%3” brings it, machine by machine, then deploy again</source>
-        <translation>ora il castello ha bisogno dell’estensione di sistema %1, che manca al Talos di %2; la porta “%3”, macchina per macchina, poi esegui di nuovo il deploy</translation>
     </message>
     <message>
         <source>the cluster lives with another pod network, or with other addresses of pods and services, than the castle says (cluster.cni, cluster.dualStack and the subnets there), and cannot change them; write the old ones again, or destroy the castle and deploy it anew</source>
@@ -8010,10 +8188,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Nothing gives the ingress an address, and it waits for one for ever</source>
         <translation>Nulla dà un indirizzo all&apos;ingress, che lo attende per sempre</translation>
-    </message>
-    <message>
-        <source>Write free addresses of a network as components.metallb.pool.</source>
-        <translation>Scrivi indirizzi liberi di una rete in components.metallb.pool.</translation>
     </message>
     <message>
         <source>“%1” is not a valid host name</source>
@@ -16110,10 +16284,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>prevista su %1</translation>
     </message>
     <message>
-        <source>%1 runs on %2, but the castle places it on %3. A deploy does not migrate VMs.</source>
-        <translation>%1 è in esecuzione su %2, ma il castello la colloca su %3. Un deploy non migra le VM.</translation>
-    </message>
-    <message>
         <source>Provider</source>
         <translation>Provider</translation>
     </message>
@@ -17056,10 +17226,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Chiave del cluster</translation>
     </message>
     <message>
-        <source>The cluster needs its own age key to decrypt the applications&apos; secrets.</source>
-        <translation>Al cluster serve una propria chiave age per decifrare i segreti delle applicazioni.</translation>
-    </message>
-    <message>
         <source>%1: missing.</source>
         <translation>%1: valore mancante.</translation>
     </message>
@@ -17393,6 +17559,465 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Failure drills</source>
         <translation>Esercitazioni</translation>
+    </message>
+    <message>
+        <source>a mapping, for example {disk: ssd}</source>
+        <translation>una mappa, per esempio {disk: ssd}</translation>
+    </message>
+    <message>
+        <source>“%1” must start with v, as in %2</source>
+        <translation>“%1” deve iniziare con v, come in %2</translation>
+    </message>
+    <message>
+        <source>This line is indented with no-break spaces; use ordinary spaces</source>
+        <translation>Questa riga è indentata con spazi unificatori; usa spazi normali</translation>
+    </message>
+    <message>
+        <source>Put a space after the colon, as in “cores: 4”</source>
+        <translation>Metti uno spazio dopo i due punti, come in “cores: 4”</translation>
+    </message>
+    <message>
+        <source>Secret in a Talos patch</source>
+        <translation>Segreto in una patch di Talos</translation>
+    </message>
+    <message>
+        <source>The pool must be one range, or one IPv4 range and one IPv6 range</source>
+        <translation>Il pool deve essere un intervallo, oppure un intervallo IPv4 e uno IPv6</translation>
+    </message>
+    <message>
+        <source>Add a GPU worker</source>
+        <translation>Aggiungi un worker con GPU</translation>
+    </message>
+    <message>
+        <source>Add Tailscale to %1</source>
+        <translation>Aggiungi Tailscale a %1</translation>
+    </message>
+    <message>
+        <source>Add Tailscale to all machines</source>
+        <translation>Aggiungi Tailscale a tutte le macchine</translation>
+    </message>
+    <message>
+        <source>Use lowercase letters, digits and dashes</source>
+        <translation>Usa lettere minuscole, cifre e trattini</translation>
+    </message>
+    <message>
+        <source>The group already has a disk “%1”</source>
+        <translation>Il gruppo ha già un disco “%1”</translation>
+    </message>
+    <message>
+        <source>Add the disk %1 to %2</source>
+        <translation>Aggiungi il disco %1 a %2</translation>
+    </message>
+    <message>
+        <source>These machines already have Tailscale</source>
+        <translation>Queste macchine hanno già Tailscale</translation>
+    </message>
+    <message>
+        <source>with %1, the host %2 runs %3 of %4 etcd members; the cluster loses its quorum if that host fails</source>
+        <translation>con %1, l&apos;host %2 esegue %3 membri di etcd su %4; il cluster perde il quorum se quell&apos;host si guasta</translation>
+    </message>
+    <message>
+        <source>with %1, the host %2 holds all replicas of these volumes: %3</source>
+        <translation>con %1, l&apos;host %2 contiene tutte le repliche di questi volumi: %3</translation>
+    </message>
+    <message>
+        <source>%1 cannot migrate machines; add a machine at the new place and remove the old one</source>
+        <translation>%1 non può migrare le macchine; aggiungi una macchina nella nuova posizione e rimuovi quella vecchia</translation>
+    </message>
+    <message>
+        <source>%1 can only migrate between the hosts of the provider %2</source>
+        <translation>%1 può migrare solo tra gli host del provider %2</translation>
+    </message>
+    <message>
+        <source>%1 cannot migrate live, because %2. It is shut down until it has arrived on %3</source>
+        <translation>%1 non può migrare a caldo, perché %2. Resta spenta finché non è arrivata su %3</translation>
+    </message>
+    <message>
+        <source>%1 migrates live to %2 and keeps running</source>
+        <translation>%1 migra a caldo su %2 e resta in esecuzione</translation>
+    </message>
+    <message>
+        <source>%1 migrates to %2 while it is off</source>
+        <translation>%1 migra su %2 mentre è spenta</translation>
+    </message>
+    <message>
+        <source>%1 is on %2, the castle says %3; it stays where it is until you migrate it</source>
+        <translation>%1 è su %2, il castello indica %3; resta dov&apos;è finché non la migri</translation>
+    </message>
+    <message>
+        <source>Secure Boot cannot be switched for %1, which already exists. Write the old value again, and add a new group with the other value</source>
+        <translation>Secure Boot non si può cambiare per %1, che esiste già. Ripristina il valore precedente e aggiungi un nuovo gruppo con l&apos;altro valore</translation>
+    </message>
+    <message>
+        <source>left out: they depend on your own hardware or network</source>
+        <translation>esclusi: dipendono dal tuo hardware o dalla tua rete</translation>
+    </message>
+    <message>
+        <source>each new machine installs them and reboots once; a GPU driver needs an instance type with that GPU</source>
+        <translation>ogni nuova macchina li installa e si riavvia una volta; un driver per GPU richiede un tipo di istanza con quella GPU</translation>
+    </message>
+    <message>
+        <source>A VM can have at most %1 such devices</source>
+        <translation>Una VM può avere al massimo %1 dispositivi di questo tipo</translation>
+    </message>
+    <message>
+        <source>“%1” is not the name of a resource mapping</source>
+        <translation>“%1” non è il nome di una mappatura di risorse</translation>
+    </message>
+    <message>
+        <source>An API token may not use device IDs. Create a mapping in Proxmox under Datacenter, Resource Mappings, and write its name.</source>
+        <translation>Un token API non può usare gli ID dei dispositivi. Crea una mappatura in Proxmox in Datacenter, Resource Mappings, e scrivi il suo nome.</translation>
+    </message>
+    <message>
+        <source>Secure Boot installs from the signed ISO; remove the provider&apos;s template</source>
+        <translation>Secure Boot si installa dalla ISO firmata; rimuovi il template del provider</translation>
+    </message>
+    <message>
+        <source>Clones of a template can install extensions and kernel arguments from Talos v1.13 on; upgrade Talos, or remove the provider&apos;s template</source>
+        <translation>I cloni di un template possono installare estensioni e argomenti del kernel da Talos v1.13 in poi; aggiorna Talos o rimuovi il template del provider</translation>
+    </message>
+    <message>
+        <source>it has a PCI or USB device</source>
+        <translation>ha un dispositivo PCI o USB</translation>
+    </message>
+    <message>
+        <source>its CPU type “%1” depends on the processor of the host</source>
+        <translation>il suo tipo di CPU “%1” dipende dal processore dell&apos;host</translation>
+    </message>
+    <message>
+        <source>the disk %1 is on %2, the castle says %3</source>
+        <translation>il disco %1 è su %2, il castello indica %3</translation>
+    </message>
+    <message>
+        <source>the device %1 was added by hand</source>
+        <translation>il dispositivo %1 è stato aggiunto a mano</translation>
+    </message>
+    <message>
+        <source>%1 has a PCI or USB device without a resource mapping, so it cannot migrate; remove the device in Proxmox first</source>
+        <translation>%1 ha un dispositivo PCI o USB senza mappatura di risorse, quindi non può migrare; rimuovi prima il dispositivo in Proxmox</translation>
+    </message>
+    <message>
+        <source>%1 is a linked clone on local storage, so it cannot migrate; move its system disk to another storage in Proxmox first</source>
+        <translation>%1 è un clone collegato su storage locale, quindi non può migrare; sposta prima il suo disco di sistema su un altro storage in Proxmox</translation>
+    </message>
+    <message>
+        <source>it has snapshots on local storage</source>
+        <translation>ha snapshot su storage locale</translation>
+    </message>
+    <message>
+        <source>Write free addresses of a network as components.metallb.pool, or set components.traefik.tunnel if a tunnel brings the traffic.</source>
+        <translation>Scrivi indirizzi liberi di una rete in components.metallb.pool, oppure imposta components.traefik.tunnel se il traffico arriva da un tunnel.</translation>
+    </message>
+    <message>
+        <source>This must name a key store entry that starts with “registry”, such as registry-charts</source>
+        <translation>Qui serve una voce dell&apos;archivio delle chiavi che inizi con “registry”, come registry-charts</translation>
+    </message>
+    <message>
+        <source>A login is never sent over http://; use https:// for the repository</source>
+        <translation>Le credenziali non vengono mai inviate su http://; usa https:// per il repository</translation>
+    </message>
+    <message>
+        <source>Flux fetches %1 without its login, because the cluster has no SOPS key</source>
+        <translation>Flux scarica %1 senza credenziali, perché il cluster non ha una chiave SOPS</translation>
+    </message>
+    <message>
+        <source>Create the key with “castello identity cluster”, or in the set-up checklist.</source>
+        <translation>Crea la chiave con “castello identity cluster” o nella checklist di configurazione.</translation>
+    </message>
+    <message>
+        <source>Services get IPv6 addresses only with cluster.dualStack: true</source>
+        <translation>I servizi ricevono indirizzi IPv6 solo con cluster.dualStack: true</translation>
+    </message>
+    <message>
+        <source>The pool contains %1, which a machine or the gateway uses; choose another range</source>
+        <translation>Il pool contiene %1, usato da una macchina o dal gateway; scegli un altro intervallo</translation>
+    </message>
+    <message>
+        <source>Castello does not know the extension %1; the deploy checks it with the Image Factory</source>
+        <translation>Castello non conosce l&apos;estensione %1; il deploy la verifica con la Image Factory</translation>
+    </message>
+    <message>
+        <source>“%1” is not the name of an extension; write it like siderolabs/i915</source>
+        <translation>“%1” non è il nome di un&apos;estensione; scrivilo come siderolabs/i915</translation>
+    </message>
+    <message>
+        <source>“%1” is not one kernel argument; write a list such as [iommu=pt, &quot;console=ttyS0,115200&quot;]</source>
+        <translation>“%1” non è un singolo argomento del kernel; scrivi un elenco come [iommu=pt, &quot;console=ttyS0,115200&quot;]</translation>
+    </message>
+    <message>
+        <source>The installer of Talos v1.9 drops kernel arguments; use Talos v1.10 or later</source>
+        <translation>L&apos;installer di Talos v1.9 scarta gli argomenti del kernel; usa Talos v1.10 o successivo</translation>
+    </message>
+    <message>
+        <source>%1 needs the extension %2, which the image of “%3” lacks</source>
+        <translation>%1 richiede l&apos;estensione %2, che manca nell&apos;immagine di “%3”</translation>
+    </message>
+    <message>
+        <source>Add %1 to %2</source>
+        <translation>Aggiungi %1 a %2</translation>
+    </message>
+    <message>
+        <source>Disk images and upgrades ignore the installer and kernel arguments of this patch; use the keys extensions and kernelArgs</source>
+        <translation>Le immagini disco e gli aggiornamenti ignorano l&apos;installer e gli argomenti del kernel di questa patch; usa le chiavi extensions e kernelArgs</translation>
+    </message>
+    <message>
+        <source>Longhorn needs a file system on this disk; remove “format: none”, or give the raw disk another name</source>
+        <translation>Longhorn richiede un file system su questo disco; rimuovi “format: none” o dai un altro nome al disco raw</translation>
+    </message>
+    <message>
+        <source>The machines of “%1” have no TPM; set secureBoot: true for the group</source>
+        <translation>Le macchine di “%1” non hanno un TPM; imposta secureBoot: true per il gruppo</translation>
+    </message>
+    <message>
+        <source>Turn on Secure Boot for %1</source>
+        <translation>Attiva Secure Boot per %1</translation>
+    </message>
+    <message>
+        <source>Store the value with “castello secret set patch-NAME”, and write $(secret:patch-NAME) in the patch.</source>
+        <translation>Salva il valore con “castello secret set patch-NOME” e scrivi $(secret:patch-NOME) nella patch.</translation>
+    </message>
+    <message>
+        <source>A patch can only refer to key store entries whose names start with “patch-”</source>
+        <translation>Una patch può fare riferimento solo a voci dell&apos;archivio delle chiavi il cui nome inizia con “patch-”</translation>
+    </message>
+    <message>
+        <source>This patch seems to contain a secret in plaintext</source>
+        <translation>Questa patch sembra contenere un segreto in chiaro</translation>
+    </message>
+    <message>
+        <source>This proxy reaches the machines, but not Flux; set cluster.proxy instead</source>
+        <translation>Questo proxy vale per le macchine, ma non per Flux; imposta invece cluster.proxy</translation>
+    </message>
+    <message>
+        <source>These groups have no gateway, so they cannot pull images from the internet: %1</source>
+        <translation>Questi gruppi non hanno un gateway, quindi non possono scaricare immagini da internet: %1</translation>
+    </message>
+    <message>
+        <source>Write the address of your router as networks.%1.gateway.</source>
+        <translation>Scrivi l&apos;indirizzo del tuo router in networks.%1.gateway.</translation>
+    </message>
+    <message>
+        <source>Write the proxy as a URL without a login, such as http://proxy.example.org:3128</source>
+        <translation>Scrivi il proxy come URL senza credenziali, per esempio http://proxy.example.org:3128</translation>
+    </message>
+    <message>
+        <source>“%1” is not a host, domain or subnet; write a list such as [.example.org, 10.0.0.0/8]</source>
+        <translation>“%1” non è un host, un dominio o una sottorete; scrivi un elenco come [.example.org, 10.0.0.0/8]</translation>
+    </message>
+    <message>
+        <source>Flux does not send SSH through an HTTP proxy; allow SSH to this server in your firewall</source>
+        <translation>Flux non fa passare SSH da un proxy HTTP; consenti SSH verso questo server nel firewall</translation>
+    </message>
+    <message>
+        <source>The castle has no network “%1”; choose one of: %2</source>
+        <translation>Il castello non ha una rete “%1”; scegli tra: %2</translation>
+    </message>
+    <message>
+        <source>A network for Longhorn needs IPv4 addresses and “cni: flannel”</source>
+        <translation>Una rete per Longhorn richiede indirizzi IPv4 e “cni: flannel”</translation>
+    </message>
+    <message>
+        <source>Connect the group “%1” to the network %2, which carries all traffic between pods</source>
+        <translation>Collega il gruppo “%1” alla rete %2, che trasporta tutto il traffico tra i pod</translation>
+    </message>
+    <message>
+        <source>These typographic quotes become part of the value; write &quot; or no quotes</source>
+        <translation>Queste virgolette tipografiche diventano parte del valore; scrivi &quot; oppure omettile</translation>
+    </message>
+    <message>
+        <source>Use straight quotes</source>
+        <translation>Usa le virgolette dritte</translation>
+    </message>
+    <message>
+        <source>Write a colon instead of “=”, as in “cores: 4”</source>
+        <translation>Scrivi i due punti al posto di “=”, come in “cores: 4”</translation>
+    </message>
+    <message>
+        <source>Remove “#” and the rest of this URL; only a web browser needs that part</source>
+        <translation>Rimuovi “#” e il resto di questo URL; quella parte serve solo al browser</translation>
+    </message>
+    <message>
+        <source>This value contains a colon; put the value in quotes, or start a new line for the second key</source>
+        <translation>Questo valore contiene i due punti; mettilo tra virgolette, oppure vai a capo per la seconda chiave</translation>
+    </message>
+    <message>
+        <source>This line has no key; write “key: value”, or start a comment with “#”</source>
+        <translation>Questa riga non ha una chiave; scrivi “chiave: valore”, oppure inizia un commento con “#”</translation>
+    </message>
+    <message>
+        <source>The indentation of this line does not match line %1; start the keys of one mapping in the same column</source>
+        <translation>L&apos;indentazione di questa riga non corrisponde alla riga %1; le chiavi di una mappa iniziano nella stessa colonna</translation>
+    </message>
+    <message>
+        <source>This is an unresolved Git conflict; keep one version and remove the conflict markers</source>
+        <translation>Questo è un conflitto Git non risolto; tieni una versione e rimuovi i marcatori di conflitto</translation>
+    </message>
+    <message>
+        <source>The aliases expand to more than 4 MiB of text; use fewer aliases</source>
+        <translation>Gli alias si espandono in più di 4 MiB di testo; usa meno alias</translation>
+    </message>
+    <message>
+        <source>the key store entry “%1” is written to Git, encrypted with SOPS, as the login of the chart %2</source>
+        <translation>la voce “%1” dell&apos;archivio delle chiavi viene scritta in Git, cifrata con SOPS, come credenziali del chart %2</translation>
+    </message>
+    <message>
+        <source>the Image Factory has no extension %1 for Talos %2</source>
+        <translation>la Image Factory non ha l&apos;estensione %1 per Talos %2</translation>
+    </message>
+    <message>
+        <source>remove it, or choose a version of Talos that has it</source>
+        <translation>rimuovila, oppure scegli una versione di Talos che la includa</translation>
+    </message>
+    <message>
+        <source>did you mean %1?</source>
+        <translation>intendevi %1?</translation>
+    </message>
+    <message>
+        <source>a Talos patch needs a secret, and %1 has no “%2”; %3</source>
+        <translation>una patch di Talos richiede un segreto, e %1 non contiene “%2”; %3</translation>
+    </message>
+    <message>
+        <source>%1 started its previous image again, so the upgrade stops. Check its console, change extensions or kernelArgs, and deploy again</source>
+        <translation>%1 si è riavviata con l&apos;immagine precedente, quindi l&apos;aggiornamento si ferma. Controlla la sua console, modifica extensions o kernelArgs ed esegui di nuovo il deploy</translation>
+    </message>
+    <message>
+        <source>The Image Factory %1 did not list the extensions of Talos %2.</source>
+        <translation>La Image Factory %1 non ha elencato le estensioni di Talos %2.</translation>
+    </message>
+    <message>
+        <source>The cluster needs its own age key to decrypt the secrets of applications and charts.</source>
+        <translation>Il cluster ha bisogno di una propria chiave age per decifrare i segreti di applicazioni e chart.</translation>
+    </message>
+    <message>
+        <source>The groups have different images, so the file must have the name of its image. Save %1 as %2</source>
+        <translation>I gruppi hanno immagini diverse, quindi il file deve avere il nome della sua immagine. Salva %1 come %2</translation>
+    </message>
+    <message>
+        <source>set it up in Proxmox under Datacenter, Resource Mappings, or place the machine on another host</source>
+        <translation>configurala in Proxmox in Datacenter, Resource Mappings, oppure metti la macchina su un altro host</translation>
+    </message>
+    <message>
+        <source>the host %1 has no device in the resource mapping %2</source>
+        <translation>l&apos;host %1 non ha dispositivi nella mappatura di risorse %2</translation>
+    </message>
+    <message>
+        <source>the resource mapping %2 does not match the hardware of %1: %3</source>
+        <translation>la mappatura di risorse %2 non corrisponde all&apos;hardware di %1: %3</translation>
+    </message>
+    <message>
+        <source>the resource mapping %1 is for mediated devices, which Castello cannot attach</source>
+        <translation>la mappatura di risorse %1 è per dispositivi mediati, che Castello non può collegare</translation>
+    </message>
+    <message>
+        <source>use a mapping of whole devices or of SR-IOV functions</source>
+        <translation>usa una mappatura di dispositivi interi o di funzioni SR-IOV</translation>
+    </message>
+    <message numerus="yes">
+        <source>the resource mapping %2 has %n device(s) on %1, too few for: %3</source>
+        <translation>
+            <numerusform>la mappatura di risorse %2 ha %n dispositivo su %1, insufficiente per: %3</numerusform>
+            <numerusform>la mappatura di risorse %2 ha %n dispositivi su %1, insufficienti per: %3</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>free a device first, add one to the mapping, or place the machine on another host</source>
+        <translation>libera prima un dispositivo, aggiungine uno alla mappatura o metti la macchina su un altro host</translation>
+    </message>
+    <message>
+        <source>VM %1 did not arrive on %2; see its tasks and HA rules in Proxmox, and migrate again</source>
+        <translation>La VM %1 non è arrivata su %2; controlla i suoi task e le regole HA in Proxmox, poi migra di nuovo</translation>
+    </message>
+    <message>
+        <source>%1 is still off. A deploy without the migration starts it where it is</source>
+        <translation>%1 è ancora spenta. Un deploy senza la migrazione la avvia dove si trova</translation>
+    </message>
+    <message>
+        <source>Media server</source>
+        <translation>Media server</translation>
+    </message>
+    <message>
+        <source>GPU, Tailscale, raw disk</source>
+        <translation>GPU, Tailscale, disco raw</translation>
+    </message>
+    <message>
+        <source>GPU worker, %1</source>
+        <translation>Worker GPU, %1</translation>
+    </message>
+    <message>
+        <source>A worker with the drivers for this GPU. It gets its device from the resource mapping “gpu”.</source>
+        <translation>Un worker con i driver per questa GPU. Riceve il dispositivo dalla mappatura di risorse “gpu”.</translation>
+    </message>
+    <message>
+        <source>Joins a group, or all machines, to your tailnet. The auth key stays in the key store.</source>
+        <translation>Collega un gruppo, o tutte le macchine, alla tua tailnet. La chiave di autenticazione resta nell&apos;archivio delle chiavi.</translation>
+    </message>
+    <message>
+        <source>Raw disk %1, %2</source>
+        <translation>Disco raw %1, %2</translation>
+    </message>
+    <message>
+        <source>Disk %1, %2</source>
+        <translation>Disco %1, %2</translation>
+    </message>
+    <message>
+        <source>Extensions: %1</source>
+        <translation>Estensioni: %1</translation>
+    </message>
+    <message>
+        <source>Kernel arguments: %1</source>
+        <translation>Argomenti del kernel: %1</translation>
+    </message>
+    <message>
+        <source>%1 runs on %2, but the castle places it on %3. Use “Migrate a machine” to move it there.</source>
+        <translation>%1 è in esecuzione su %2, ma il castello la colloca su %3. Usa “Migra una macchina” per spostarla lì.</translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation>migra da %1</translation>
+    </message>
+    <message>
+        <source>proxy %1</source>
+        <translation>proxy %1</translation>
+    </message>
+    <message>
+        <source>Behind a tunnel</source>
+        <translation>Dietro un tunnel</translation>
+    </message>
+    <message>
+        <source>tunnel</source>
+        <translation>tunnel</translation>
+    </message>
+    <message>
+        <source>migrate a machine&apos;s VM to another host, and update the file</source>
+        <translation>migra la VM di una macchina su un altro host e aggiorna il file</translation>
+    </message>
+    <message>
+        <source>The castle has no machine “%1”; its machines are: %2</source>
+        <translation>Il castello non ha una macchina “%1”; le sue macchine sono: %2</translation>
+    </message>
+    <message>
+        <source>The castle has other changes that are not deployed; nothing was done</source>
+        <translation>Il castello ha altre modifiche di cui non è stato eseguito il deploy; non è stato fatto nulla</translation>
+    </message>
+    <message>
+        <source>Deploy them first</source>
+        <translation>Esegui prima il loro deploy</translation>
+    </message>
+    <message>
+        <source>Machines in a cloud cannot be migrated</source>
+        <translation>Le macchine in un cloud non si possono migrare</translation>
+    </message>
+    <message>
+        <source>Enter a name, such as data, to add a disk to each machine. Then set its size, storage and format.</source>
+        <translation>Inserisci un nome, per esempio data, per aggiungere un disco a ogni macchina. Poi imposta dimensione, storage e formato.</translation>
+    </message>
+    <message>
+        <source>New data disk</source>
+        <translation>Nuovo disco dati</translation>
+    </message>
+    <message>
+        <source>Other images are still missing; run the command without a file to list them.</source>
+        <translation>Mancano ancora altre immagini; esegui il comando senza file per elencarle.</translation>
     </message>
 </context>
 <context>

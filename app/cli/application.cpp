@@ -45,6 +45,7 @@ const QHash<QString, Command> &commands()
         {u"logs"_s, logs},
         {u"top"_s, top},
         {u"restart"_s, operate},
+        {u"migrate"_s, migrate},
         {u"cordon"_s, operate},
         {u"drain"_s, operate},
         {u"uncordon"_s, operate},

@@ -24,6 +24,7 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> plan(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> deploy(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> migrate(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> destroy(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> adopt(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> status(Arguments arguments, const Console *console, std::stop_token stop);

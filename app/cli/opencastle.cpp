@@ -56,7 +56,9 @@ Async<SitePointer> openAtTarget(
         *keys,
         arguments.keys,
         ProviderLogins(askCode),
-        arguments.speed};
+        arguments.speed,
+        {},
+        opened.migrations};
     co_return co_await castello::openSite(request, reach, stop);
 }
 

@@ -21,6 +21,7 @@ struct OpenedCastle
     CastleDocument document;
     Castle castle;
     Plan::Purpose purpose = Plan::Purpose::Deploy; ///< for which it was found right
+    QList<MachineId> migrations {}; ///< as ObservedWorld::migrations
 };
 
 /// Reads the file and shows every finding. Errors: those of the file; InvalidInput when it has

@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/doctor/fluxdoctor.h"
+#include "model/doctor/helmfiles.h"
 #include "model/document/castledocument.h"
 
 #include <QDir>
@@ -68,10 +69,10 @@ QMap<QString, QByteArray> readRepositoryFolder(const QString &folder)
     for (QDirIterator it(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
         it.hasNext();) {
         QFile file(it.next());
-        const QString path = QDir(folder).relativeFilePath(file.fileName());
+        const QString path = QDir(folder).relativeFilePath(it.fileInfo().absoluteFilePath());
         if (!path.startsWith(u".git/")) {
-            const bool isRead
-                = endings.contains(it.fileInfo().suffix()) && file.open(QIODevice::ReadOnly);
+            const bool isRead = (endings.contains(it.fileInfo().suffix()) || isHelmfile(path))
+                && file.open(QIODevice::ReadOnly);
             files.insert(path, isRead ? file.read(std::min(file.size(), kLargest)) : QByteArray());
         }
     }

@@ -17,7 +17,17 @@ One YAML file, `NAME.castle.yaml`, that begins with `apiVersion: castello/v1` an
 [the sample](../resources/samples/tazlab.castle.yaml); editors complete it with [the schema](../resources/castle.schema.json).
 `castello set FILE groups.worker.count 4` changes one value, `castello validate FILE` checks all ([rules](rules.md)).
 
-A **bold** key is required where the key above it is there. NAME is a name of your choice."""
+A **bold** key is required where the key above it is there. NAME is a name of your choice.
+
+A patch is a part of a Talos machine config, a whole Talos document, or a file beside the castle:
+
+```yaml
+cluster:
+  patches:
+    - machine: {kubelet: {extraArgs: {max-pods: "200"}}}
+    - {apiVersion: v1alpha1, kind: WatchdogTimerConfig, device: /dev/watchdog0}
+    - "@talos/oidc.yaml"
+```"""
 
 
 def resolved(schema: Schema, definitions: Schema) -> Schema:
@@ -37,8 +47,9 @@ def values_of(schema: Schema) -> str:
         return f"such as {code(schema['examples'][0])}"
     if schema.get("type") == "integer" and "maximum" in schema:
         return f"{schema['minimum']} to {schema['maximum']}"
-    by_form = {"address": "IP address", "cidr": "`ADDRESS/BITS`", "range": "`FIRST-LAST`", "host": "`PROVIDER/HOST`"}
-    by_type = {"array": "list", "object": "mapping", "boolean": "`true`, `false`"}
+    by_form = {"address": "IP address", "cidr": "`ADDRESS/BITS`", "range": "`FIRST-LAST`", "host": "`PROVIDER/HOST`",
+               "ranges": "`FIRST-LAST` or `[IPV4-RANGE, IPV6-RANGE]`", "pairs": "`{NAME: VALUE}`"}
+    by_type = {"array": "list: `[a, b]`", "object": "mapping", "boolean": "`true`, `false`"}
     return by_form.get(schema.get("$ref", "").rpartition("/")[2]) or by_type.get(str(schema.get("type")), "text")
 
 

@@ -62,11 +62,12 @@ void RunController::Private::plan(Plan::Purpose purpose, Then then)
         askConsent(*live->plan());
         return;
     }
-    const auto site = access.request(purpose);
+    auto site = access.request(purpose);
     if (!site) {
         failToPlan(site.error());
         return;
     }
+    site->migrations = live->migrations(site->castle);
     live->setPlanFailure({});
     begin(Activity::Planning);
     engine.start<PlanResult>(
@@ -160,6 +161,7 @@ void RunController::Private::run()
         Q_EMIT q->failed(site.error());
         return;
     }
+    site->migrations = live->migrations(site->castle);
     site->castle = plannedCastle;
     JobListener listener;
     listener.onEvents = [this](const QList<RunEvent> &events) {

@@ -23,6 +23,7 @@ target_sources(castello_window PRIVATE
     commands/jobcommands.cpp
     commands/kubeconfigcommand.cpp
     commands/maintenancecommands.cpp
+    commands/migratecommand.cpp
     commands/movecommand.cpp
     commands/operationcommands.cpp
     commands/ownterminal.cpp

@@ -15,6 +15,7 @@
 #include "app/window/commands/importcommand.h"
 #include "app/window/commands/kubeconfigcommand.h"
 #include "app/window/commands/maintenancecommands.h"
+#include "app/window/commands/migratecommand.h"
 #include "app/window/commands/movecommand.h"
 #include "app/window/commands/operationcommands.h"
 #include "app/window/commands/runcommands.h"
@@ -185,6 +186,7 @@ void MainWindow::addWorkbenchCommands()
     const JobCommands::Context context {&m_workspace, &m_actions, m_messages, m_workbench};
     new ExportCommands(context);
     new MaintenanceCommands(context);
+    new MigrateCommand(context);
     new MoveCommand(context);
     for (const ProviderTool &tool : providerTools()) {
         QAction *action = m_actions.add(tool.id, tool.text, tool.purpose, this, [this, tool] {

@@ -79,8 +79,8 @@ target_sources(castello_engine PRIVATE
     secrets/exports.cpp
     secrets/fluxkeys.cpp
     secrets/infrastructure.cpp
+    secrets/machinesecrets.cpp
     secrets/ownfiles.cpp
-    secrets/registrylogins.cpp
     secrets/rekey.cpp
     secrets/secretsteps.cpp
     secrets/sitesecrets.cpp

@@ -6,6 +6,7 @@
 #include "backends/log/calllog.h"
 #include "model/base/text.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -36,6 +37,27 @@ Async<QStringList> readVersions(std::shared_ptr<const HttpTransport> http, std::
             wordsOf(response));
     }
     co_return list.toVariant().toStringList();
+}
+
+Async<QMap<QString, QString>> readExtensions(
+    std::shared_ptr<const HttpTransport> http, QString version, std::stop_token stop)
+{
+    HttpRequest request {
+        "GET", "/version/" + QUrl::toPercentEncoding(version) + "/extensions/official", {}, {}, {}};
+    CASTELLO_CO_TRY(response, http->send(std::move(request), kRegisterDeadline, std::move(stop)));
+    const QJsonDocument list = QJsonDocument::fromJson(response.body);
+    if (!response.isSuccess() || !list.isArray()) {
+        co_return failure(ErrorCode::Unexpected,
+            Text::tr("The Image Factory %1 did not list the extensions of Talos %2.")
+                .arg(http->endpoint().host, version),
+            wordsOf(response));
+    }
+    QMap<QString, QString> extensions;
+    for (const QJsonValue &extension : list.array()) {
+        extensions.insert(
+            extension[u"name"].toString(), extension[u"description"].toString().simplified());
+    }
+    co_return extensions;
 }
 
 Async<void> sendSchematic(std::shared_ptr<const HttpTransport> http,
@@ -140,6 +162,12 @@ Result<ImageFactory> ImageFactory::create(
 Async<QStringList> ImageFactory::versions(std::stop_token stop) const
 {
     return readVersions(m_http, std::move(stop));
+}
+
+Async<QMap<QString, QString>> ImageFactory::extensions(
+    const QString &version, std::stop_token stop) const
+{
+    return readExtensions(m_http, version, std::move(stop));
 }
 
 Async<void> ImageFactory::registerSchematic(QByteArray yaml, QString id, std::stop_token stop) const

@@ -4,6 +4,8 @@
 
 #include "backends/http/httpclient.h"
 
+#include <QMap>
+
 namespace castello {
 
 /// The service that builds Talos images from a schematic; what it builds is addressed by content.
@@ -25,6 +27,11 @@ public:
     /// The versions of Talos that it builds images of, with their `v`, oldest first. Errors:
     /// Unexpected, those of HttpClient::send. GET /versions
     [[nodiscard]] Async<QStringList> versions(std::stop_token stop) const;
+
+    /// The official extensions for a version of Talos: name → description. Errors: as versions. GET
+    /// /version/{version}/extensions/official
+    [[nodiscard]] Async<QMap<QString, QString>> extensions(
+        const QString &version, std::stop_token stop) const;
 
     /// Makes the schematic known; may be repeated. `id` is what we computed offline and named the
     /// image by. Errors: InvalidInput when the factory refuses the schematic, Conflict when it

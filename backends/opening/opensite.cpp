@@ -79,6 +79,7 @@ Async<SitePointer> openSite(SiteRequest request, Reach reach, std::stop_token st
     auto opening = request.target.isLab() ? openRehearsal(request.castle, request.labSpeed, stop)
                                           : openRealSite(request, reach, stop);
     CASTELLO_CO_TRY(site, std::move(opening));
+    site->migrations = request.migrations;
     site->scope = request.scope();
     site->preview
         = [castle = request.castle, text = request.text] { return previewOf(castle, text).files; };
@@ -121,6 +122,20 @@ Result<std::shared_ptr<Site>> openRealFiles(const SiteRequest &request)
             sourceAt(castle.sources, castle.sources.fluxReleases, FluxReleases::defaultUrl()))
             .transform([&made] { return made; });
     });
+}
+
+Async<QMap<QString, QString>> listOfferedExtensions(
+    Castle castle, SiteEnvironment environment, std::stop_token stop)
+{
+    const SourceServer server
+        = sourceAt(castle.sources, castle.sources.imageFactory, ImageFactory::defaultUrl());
+    const auto factory = ImageFactory::create(server.url,
+        server.trust,
+        environment.routes ? environment.routes : std::make_shared<DirectAddressMap>());
+    if (!factory) {
+        co_return std::unexpected(factory.error());
+    }
+    co_return co_await factory->extensions(castle.versions.talos, stop);
 }
 
 } // namespace castello

@@ -6,6 +6,7 @@
 #include "backends/opening/target.h"
 #include "backends/providers/providerlogins.h"
 #include "backends/secrets/keystores/keystore.h"
+#include "model/castle/machine.h"
 
 #include <memory>
 #include <stop_token>
@@ -36,6 +37,7 @@ struct SiteRequest
     ProviderLogins logins {}; ///< for credentials that are passwords
     std::optional<double> labSpeed {}; ///< nothing = the lab keeps its speed
     SiteEnvironment environment {};
+    QList<MachineId> migrations {}; ///< as ObservedWorld::migrations
 
     [[nodiscard]] CommandScope scope() const;
 };
@@ -51,5 +53,10 @@ enum class Reach { Files, Repositories, Providers };
 /// The files and the key store of a real target. It contacts no server, not even a provider that
 /// assigns addresses. Errors: InvalidInput, as above.
 [[nodiscard]] Result<std::shared_ptr<Site>> openRealFiles(const SiteRequest &request);
+
+/// Asks the castle's real Image Factory, whatever the target, and needs no valid castle. Errors: as
+/// ImageFactory.
+[[nodiscard]] Async<QMap<QString, QString>> listOfferedExtensions(
+    Castle castle, SiteEnvironment environment, std::stop_token stop);
 
 } // namespace castello

@@ -35,4 +35,9 @@ QString Provider::adviceOnUnseenVm() const
         "castello::Adoption", "see that the castle's credentials may read it");
 }
 
+Async<QList<Diagnostic>> Provider::preflightMigrations(QList<Machine>, std::stop_token) const
+{
+    co_return {};
+}
+
 } // namespace castello

@@ -69,7 +69,7 @@ struct ProviderWorld
     QList<ObservedVm> vms {};
     QMap<HostRef, HostCapacity> hosts {};
     QList<ObservedTask> tasks {};
-    QMap<HostRef, bool> hasImage {};
+    QMap<HostRef, QStringList> images {};
     QMap<HostRef, ImagePath> imagePaths {};
     QStringList sharedStorages {};
     QList<TemplateVm> templates {};
@@ -119,6 +119,10 @@ public:
     /// The same if these were changed by ConfigureVm, for which they are off. By default nothing.
     [[nodiscard]] virtual Async<QList<Diagnostic>> preflightChanges(
         QList<Machine> changed, std::stop_token stop) const;
+    /// The same if these were migrated to their hosts. By default nothing.
+    [[nodiscard]] virtual Async<QList<Diagnostic>> preflightMigrations(
+        QList<Machine> migrated, std::stop_token stop) const;
+
     /// VMs that nobody sees and that are where these steps would make one: to be planned around. By
     /// default none.
     [[nodiscard]] virtual Async<QList<ObservedVm>> findHidden(

@@ -69,7 +69,13 @@ Async<AppliedConfig> withRestartAsAnswer(Async<AppliedConfig> asked)
     // Talos takes these at once, yet containerd reads logins, and machined the isolation, only at
     // their start.
     // Source: v1.13.9 CanApplyImmediate; v1.14.0-rc.1 sandboxd.Enabled.
-    for (const QStringView key : {u"username", u"password", u"workloadIsolation"}) {
+    // The same holds for the proxy of running services, and for the interface of flannel.
+    for (const QStringView key : {u"username",
+             u"password",
+             u"workloadIsolation",
+             u"https_proxy",
+             u"no_proxy",
+             u"flannel.alpha.coreos.com/node-public-ip"}) {
         if (answer && answer->changedSettings.contains(key)) {
             answer->mode = AppliedConfig::Mode::Reboot;
         }

@@ -68,9 +68,7 @@ public:
     /// `EPHEMERAL`
     [[nodiscard]] virtual Async<bool> isVolumeEncrypted(QString volume, std::stop_token stop) const
         = 0;
-    /// `siderolabs/iscsi-tools`
-    [[nodiscard]] virtual Async<bool> hasExtension(QString extension, std::stop_token stop) const
-        = 0;
+    [[nodiscard]] virtual Async<InstalledImage> image(std::stop_token stop) const = 0;
 
     /// Has the machine validate the config, and take it at that time. Sending the same one again
     /// changes nothing.

@@ -303,9 +303,9 @@ Async<bool> TalosClient::isVolumeEncrypted(QString volume, std::stop_token stop)
     return inspectEncryption(m_connection, volume, stop);
 }
 
-Async<bool> TalosClient::hasExtension(QString extension, std::stop_token stop) const
+Async<InstalledImage> TalosClient::image(std::stop_token stop) const
 {
-    return inspectExtension(m_connection, extension, stop);
+    return inspectImage(m_connection, stop);
 }
 
 Async<AppliedConfig> TalosClient::applyConfiguration(

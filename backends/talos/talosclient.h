@@ -47,7 +47,7 @@ public:
     [[nodiscard]] Async<bool> isVolumeReady(QString volume, std::stop_token stop) const override;
     [[nodiscard]] Async<bool> isVolumeEncrypted(
         QString volume, std::stop_token stop) const override;
-    [[nodiscard]] Async<bool> hasExtension(QString extension, std::stop_token stop) const override;
+    [[nodiscard]] Async<InstalledImage> image(std::stop_token stop) const override;
     [[nodiscard]] Async<AppliedConfig> applyConfiguration(
         Secret config, ApplyTime when, std::stop_token stop) const override;
     [[nodiscard]] Async<BootstrapOutcome> bootstrap(std::stop_token stop) const override;

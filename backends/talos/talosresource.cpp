@@ -3,6 +3,7 @@
 #include "backends/talos/talosresource.h"
 
 #include "model/base/text.h"
+#include "model/versions/extensions.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
@@ -156,9 +157,19 @@ bool isVolumeEncrypted(const TalosResource &resource)
     return !provider.isEmpty() && provider != u"none";
 }
 
-bool isExtension(const TalosResource &resource, const QString &officialName)
+InstalledImage imageOf(const QList<TalosResource> &extensions)
 {
-    return textOf(resource.spec.find(u"metadata", u"name")) == officialName.section(u'/', -1);
+    InstalledImage image;
+    for (const TalosResource &extension : extensions) {
+        const QString name = textOf(extension.spec.find(u"metadata", u"name"));
+        if (name == u"schematic") {
+            image.schematic = textOf(extension.spec.find(u"metadata", u"version"));
+        } else if (name != u"modules.dep" && name != u"embedded-config") { // made by Talos's imager
+            image.extensions.append(officialExtensionName(name));
+        }
+    }
+    image.extensions.sort();
+    return image;
 }
 
 } // namespace castello

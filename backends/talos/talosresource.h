@@ -73,8 +73,8 @@ struct TalosResource
 /// Of kVolume.
 [[nodiscard]] bool isVolumeReady(const TalosResource &resource);
 [[nodiscard]] bool isVolumeEncrypted(const TalosResource &resource);
-/// Of kExtension; the machine names extensions without their publisher.
-[[nodiscard]] bool isExtension(const TalosResource &resource, const QString &officialName);
+/// Of all resources of kExtension.
+[[nodiscard]] InstalledImage imageOf(const QList<TalosResource> &extensions);
 /// Of kManifest: the objects of those that Talos itself makes. Inline and extra manifests are left
 /// out: people bootstrap with them what Flux or Helm then owns.
 [[nodiscard]] QList<QJsonObject> ownManifests(const QList<TalosResource> &resources);

@@ -148,12 +148,10 @@ Async<bool> inspectVolume(TalosConnectionPointer connection, QString volume, std
     return holds(connection, kVolume, volume, isVolumeReady, stop);
 }
 
-Async<bool> inspectExtension(
-    TalosConnectionPointer connection, QString extension, std::stop_token stop)
+Async<InstalledImage> inspectImage(TalosConnectionPointer connection, std::stop_token stop)
 {
     CASTELLO_CO_TRY(extensions, list(connection, kExtension, stop));
-    co_return std::ranges::any_of(extensions,
-        [&extension](const TalosResource &resource) { return isExtension(resource, extension); });
+    co_return imageOf(extensions);
 }
 
 Async<QList<TalosResource>> inspectAll(

@@ -29,8 +29,8 @@ namespace castello {
     TalosConnectionPointer connection, QString volume, std::stop_token stop);
 [[nodiscard]] Async<bool> inspectVolume(
     TalosConnectionPointer connection, QString volume, std::stop_token stop);
-[[nodiscard]] Async<bool> inspectExtension(
-    TalosConnectionPointer connection, QString extension, std::stop_token stop);
+[[nodiscard]] Async<InstalledImage> inspectImage(
+    TalosConnectionPointer connection, std::stop_token stop);
 
 [[nodiscard]] Async<QList<TalosResource>> inspectAll(
     TalosConnectionPointer connection, TalosResourceType type, std::stop_token stop);

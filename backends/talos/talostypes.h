@@ -140,4 +140,11 @@ enum class BootstrapOutcome {
     AlreadyDone, ///< etcd has data: this machine was bootstrapped, or had joined, before
 };
 
+/// The image that a machine runs.
+struct InstalledImage
+{
+    QString schematic; ///< its id; empty if the image is not from an Image Factory
+    QStringList extensions; ///< official names, sorted
+};
+
 } // namespace castello

@@ -15,6 +15,8 @@ target_sources(castello_model PRIVATE
     nearestkey.cpp
     neededsecrets.cpp
     providerkeys.cpp
+    secretreferences.cpp
+    shortforms.cpp
     sources.cpp
     valueforms.cpp
 )

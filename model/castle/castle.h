@@ -74,6 +74,8 @@ enum class Cni { Flannel, Cilium, None };
 
 /// ClusterSettings::diskEncryption: the key is made of the machine's own UUID.
 inline constexpr QLatin1StringView kKeyOfMachine {"nodeID"};
+/// ClusterSettings::diskEncryption: the key is sealed in the machine's TPM.
+inline constexpr QLatin1StringView kKeyOfTpm {"tpm"};
 
 struct ClusterSettings
 {
@@ -95,6 +97,11 @@ struct ClusterSettings
     QString diskEncryption;
     QList<TalosPatch> patches; ///< of all machines, before those of their group
     std::optional<Lifetime> etcdSnapshotInterval {};
+    QStringList extensions {}; ///< official system extensions: `siderolabs/i915`
+    QStringList kernelArgs {};
+    QString proxy {}; ///< URL of an HTTP proxy
+    QStringList noProxy {}; ///< in addition to the derived ones: see proxyEnvironment
+    bool hasZoneLabels = false; ///< each node has its host as its topology zone
     friend bool operator==(const ClusterSettings &, const ClusterSettings &) = default;
 };
 
@@ -126,6 +133,9 @@ struct Hardware : ProviderOptions
 {
     int cores = 0; ///< 0 = not known
     Mebibytes memory {};
+    QStringList pciDevices {}; ///< names of resource mappings; never observed
+    QStringList usbDevices {}; ///< the same
+    bool hasSecureBoot = false; ///< never observed
     friend bool operator==(const Hardware &, const Hardware &) = default;
 };
 
@@ -139,7 +149,20 @@ struct MachineOverride
     std::optional<Mebibytes> memory;
     std::optional<Mebibytes> systemDisk;
     QList<TalosPatch> patches; ///< after those of the group
+    std::optional<QStringList> pciDevices {}; ///< replace those of the group
+    std::optional<QStringList> usbDevices {};
     friend bool operator==(const MachineOverride &, const MachineOverride &) = default;
+};
+
+enum class DiskFormat { Xfs, None };
+
+/// What the long form of a data disk says besides its size.
+struct DiskOptions
+{
+    QString storage {}; ///< empty = that of the system disk
+    DiskFormat format = DiskFormat::Xfs;
+
+    friend bool operator==(const DiskOptions &, const DiskOptions &) = default;
 };
 
 inline constexpr int kMaximumGroupCount = 500;
@@ -160,6 +183,11 @@ struct Group : Hardware
     QMap<QString, QString> taints; ///< key → `VALUE:EFFECT` or `EFFECT`
     QList<TalosPatch> patches;
     QMap<int, MachineOverride> overrides; ///< ordinal (from 1) → difference
+    QMap<QString, DiskOptions>
+        diskOptions {}; ///< only of data disks that have other than the defaults
+    QStringList extensions {}; ///< this and the next two add to those of the cluster
+    QStringList kernelArgs {};
+    QStringList kernelModules {};
     friend bool operator==(const Group &, const Group &) = default;
 };
 
@@ -177,6 +205,7 @@ struct Group : Hardware
 struct Longhorn
 {
     int replicas = 3;
+    QString network {}; ///< carries the traffic between pods, and so that of the replicas
     friend bool operator==(const Longhorn &, const Longhorn &) = default;
 };
 
@@ -202,6 +231,12 @@ struct Backups
 struct MetalLb
 {
     AddressRange pool;
+    std::optional<AddressRange> ipv6Pool {}; ///< beside an IPv4 pool
+
+    [[nodiscard]] QList<AddressRange> ranges() const
+    {
+        return ipv6Pool ? QList {pool, *ipv6Pool} : QList {pool};
+    }
     friend bool operator==(const MetalLb &, const MetalLb &) = default;
 };
 
@@ -209,6 +244,7 @@ struct Traefik
 {
     std::optional<IpAddress> address;
     bool hasDashboard = false; ///< on a port that only the cluster reaches
+    bool isBehindTunnel = false; ///< it has no address outside the cluster
     friend bool operator==(const Traefik &, const Traefik &) = default;
 };
 
@@ -243,6 +279,9 @@ inline constexpr QLatin1StringView kAlertsEntryPrefix {"alerts"};
 /// any other secret, such as an API token, into its repository.
 inline constexpr QLatin1StringView kAppEntryPrefix {"env-"};
 
+/// The same for Talos patches.
+inline constexpr QLatin1StringView kPatchEntryPrefix {"patch-"};
+
 /// Whether a key store entry of this name holds the keys of a bucket, the address of a webhook or
 /// the secret of an application, which must not be offered as any other login. Key stores may
 /// ignore case.
@@ -250,7 +289,8 @@ inline constexpr QLatin1StringView kAppEntryPrefix {"env-"};
 {
     return name.startsWith(kBackupsEntryPrefix, Qt::CaseInsensitive)
         || name.startsWith(kAlertsEntryPrefix, Qt::CaseInsensitive)
-        || name.startsWith(kAppEntryPrefix, Qt::CaseInsensitive);
+        || name.startsWith(kAppEntryPrefix, Qt::CaseInsensitive)
+        || name.startsWith(kPatchEntryPrefix, Qt::CaseInsensitive);
 }
 
 /// Where Flux reports what fails.
@@ -340,6 +380,7 @@ struct HelmChart
     bool isPrivileged = false; ///< Pod Security of that namespace
     QStringList after {}; ///< keys of components and charts that must be ready first
     YamlValue values {}; ///< a mapping, or null
+    QString credentials {}; ///< key store entry with the repository's login: see chartLogin
     friend bool operator==(const HelmChart &, const HelmChart &) = default;
 };
 

@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/castle/providerkeys.h"
+#include "model/castle/shortforms.h"
 #include "model/castle/valueforms.h"
 
 #include <QRegularExpression>
@@ -108,9 +109,14 @@ inline constexpr auto kFields<ClusterSettings> = std::to_array<Field<ClusterSett
     optional<&ClusterSettings::dnsDomain>(u"dnsDomain"),
     optional<&ClusterSettings::kubeProxy>(u"kubeProxy"),
     optional<&ClusterSettings::workloadsOnControlPlanes>(u"workloadsOnControlPlanes"),
+    optional<&ClusterSettings::hasZoneLabels>(u"zoneLabels"),
     optional<&ClusterSettings::sysctls>(u"sysctls", AsTexts()),
+    optional<&ClusterSettings::extensions>(u"extensions"),
+    optional<&ClusterSettings::kernelArgs>(u"kernelArgs"),
     optional<&ClusterSettings::kernelModules>(u"kernelModules"),
     optional<&ClusterSettings::registryMirrors>(u"registryMirrors", AsTexts()),
+    optional<&ClusterSettings::proxy>(u"proxy"),
+    optional<&ClusterSettings::noProxy>(u"noProxy"),
     optional<&ClusterSettings::diskEncryption>(u"diskEncryption"),
     optional<&ClusterSettings::etcdSnapshotInterval>(u"etcdSnapshotInterval"),
     optional<&ClusterSettings::patches>(u"patches"),
@@ -137,6 +143,8 @@ inline constexpr auto kFields<MachineOverride> = std::to_array<Field<MachineOver
     optional<&MachineOverride::cores>(u"cores", Between<1, kMaximumCores>()),
     optional<&MachineOverride::memory>(u"memory"),
     optional<&MachineOverride::systemDisk>(u"systemDisk"),
+    optional<&MachineOverride::pciDevices>(u"pciDevices"),
+    optional<&MachineOverride::usbDevices>(u"usbDevices"),
     optional<&MachineOverride::patches>(u"patches"),
 });
 
@@ -198,7 +206,13 @@ constexpr auto kGroupFields = std::to_array<Field<Group>>({
     stated<&Group::cores>(u"cores", Between<1, kMaximumCores>()),
     required<&Group::memory>(u"memory"),
     required<&Group::systemDisk>(u"systemDisk"),
-    optional<&Group::dataDisks>(u"dataDisks"),
+    {u"dataDisks", Presence::Optional, readDataDisks, writeDataDisks, nullptr, outlineDataDisks},
+    optional<&Group::pciDevices>(u"pciDevices"),
+    optional<&Group::usbDevices>(u"usbDevices"),
+    optional<&Group::extensions>(u"extensions"),
+    optional<&Group::kernelArgs>(u"kernelArgs"),
+    optional<&Group::kernelModules>(u"kernelModules"),
+    optional<&Group::hasSecureBoot>(u"secureBoot"),
     optional<&Group::labels>(u"labels", AsTexts()),
     optional<&Group::taints>(u"taints", AsTexts()),
     optional<&Group::patches>(u"patches"),
@@ -240,17 +254,19 @@ static void outline(Outline &sections, const QString &path, std::type_identity<Q
 template <>
 inline constexpr auto kFields<Longhorn> = std::to_array<Field<Longhorn>>({
     stated<&Longhorn::replicas>(u"replicas", Between<1, 20>()),
+    optional<&Longhorn::network>(u"network"),
 });
 
 template <>
 inline constexpr auto kFields<MetalLb> = std::to_array<Field<MetalLb>>({
-    required<&MetalLb::pool>(u"pool"),
+    {u"pool", Presence::Required, readPool, writePool},
 });
 
 template <>
 inline constexpr auto kFields<Traefik> = std::to_array<Field<Traefik>>({
     optional<&Traefik::address>(u"address"),
     optional<&Traefik::hasDashboard>(u"dashboard"),
+    optional<&Traefik::isBehindTunnel>(u"tunnel"),
 });
 
 template <>
@@ -358,6 +374,7 @@ inline constexpr auto kFields<HelmChart> = std::to_array<Field<HelmChart>>({
     required<&HelmChart::repository>(u"repository"),
     required<&HelmChart::version>(u"version"),
     optional<&HelmChart::chart>(u"chart"),
+    optional<&HelmChart::credentials>(u"credentials"),
     optional<&HelmChart::space>(u"namespace"),
     optional<&HelmChart::isPrivileged>(u"privileged"),
     optional<&HelmChart::after>(u"after"),

@@ -67,7 +67,7 @@ void Cursor::reportType(const QString &expected) const
 bool Cursor::expectMapping() const
 {
     if (!m_value.isMapping()) {
-        reportType(Text::tr("a mapping, that is keys with values"));
+        reportType(Text::tr("a mapping, for example {disk: ssd}"));
     }
     return m_value.isMapping();
 }
@@ -87,6 +87,15 @@ std::optional<QString> Cursor::expectText() const
     }
     if (!m_value.isScalar() || m_value.isNull()) {
         reportType(Text::tr("a text"));
+        return std::nullopt;
+    }
+    static const QRegularExpression prefixed(
+        QStringLiteral(R"(\Aversions\.(talos|contract|kubernetes|flux)\z)"));
+    if (m_value.kind() == YamlValue::Kind::Float && prefixed.match(m_path).hasMatch()) {
+        const QString version = u'v' + m_value.text();
+        report(QStringLiteral("wrong-type"),
+            Text::tr("“%1” must start with v, as in %2").arg(m_path, version),
+            DocumentChange {Text::tr("Write %1").arg(version), {{m_path, version}}});
         return std::nullopt;
     }
     const QString quoted = u'"' + m_value.text() + u'"';
@@ -187,6 +196,13 @@ void reportUnparsable(const Cursor &cursor, const Error &error, const QString &c
 void reportUnknownKey(const Cursor &cursor, const QStringList &known)
 {
     const QString key = splitYamlPath(cursor.path()).value_or(QStringList {{}}).last();
+    if (key.contains(QChar::Nbsp) || known.contains(key.section(u':', 0, 0))) {
+        cursor.reportKey(QStringLiteral("unknown-key"),
+            key.contains(QChar::Nbsp)
+                ? Text::tr("This line is indented with no-break spaces; use ordinary spaces")
+                : Text::tr("Put a space after the colon, as in “cores: 4”"));
+        return;
+    }
     const QString nearest = nearestKey(key, known);
     cursor.reportKey(QStringLiteral("unknown-key"),
         nearest.isEmpty()

@@ -103,6 +103,9 @@ QList<Machine> machinesOf(const Castle &castle)
             machine.memory = difference.memory.value_or(group.memory);
             machine.systemDisk = difference.systemDisk.value_or(group.systemDisk);
             machine.dataDisks = group.dataDisks;
+            machine.diskOptions = group.diskOptions;
+            machine.pciDevices = difference.pciDevices.value_or(group.pciDevices);
+            machine.usbDevices = difference.usbDevices.value_or(group.usbDevices);
             machine.patches = castle.cluster.patches + group.patches + difference.patches;
             machines.append(std::move(machine));
         }

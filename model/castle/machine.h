@@ -45,6 +45,7 @@ struct Machine : Hardware
     Mebibytes systemDisk;
     QMap<QString, Mebibytes> dataDisks;
     QList<TalosPatch> patches; ///< of the cluster, the group and the machine, in this order
+    QMap<QString, DiskOptions> diskOptions {};
     friend bool operator==(const Machine &, const Machine &) = default;
 
     /// The address at which the machine is reached; 0.0.0.0 for one on no network yet.

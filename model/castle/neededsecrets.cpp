@@ -3,6 +3,7 @@
 #include "model/castle/neededsecrets.h"
 
 #include "model/base/text.h"
+#include "model/castle/secretreferences.h"
 
 #include <algorithm>
 
@@ -55,6 +56,14 @@ QList<NeededSecret> neededSecrets(const Castle &castle)
     }
     for (const auto &[server, entry] : castle.sources.credentials.asKeyValueRange()) {
         add({entry, Text::tr("Login for the registry %1").arg(server), Form::Login});
+    }
+    for (const HelmChart &chart : castle.charts) {
+        add({chart.credentials,
+            Text::tr("Login for the registry %1").arg(serverOf(chart.repository)),
+            Form::Login});
+    }
+    for (const QString &entry : referencedEntries(castle)) {
+        add({entry, Text::tr("Secret in a Talos patch")});
     }
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
         for (const auto &[variable, entry] : app.secrets.asKeyValueRange()) {

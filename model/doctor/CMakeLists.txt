@@ -6,5 +6,6 @@ target_sources(castello_model PRIVATE
     fluxneeds.cpp
     fluxorder.cpp
     fluxunits.cpp
+    helmfiles.cpp
     knowncharts.cpp
 )

@@ -195,7 +195,8 @@ QList<FluxFinding> checkCycles(const QList<FluxUnit> &units, const FluxOrdering 
     return findings;
 }
 
-QList<FluxFinding> checkDefinitions(const QList<FluxUnit> &units, const FluxOrdering &order)
+QList<FluxFinding> checkDefinitions(
+    const QList<FluxUnit> &units, const FluxOrdering &order, const QStringList &preinstalledGroups)
 {
     const QMultiMap<QString, qsizetype> defining = definingMoments(units);
     QMap<QString, QList<FluxFinding>> alike; // by what mends them
@@ -207,7 +208,7 @@ QList<FluxFinding> checkDefinitions(const QList<FluxUnit> &units, const FluxOrde
             const auto isInTime = [&](qsizetype moment) {
                 return moment == appliedOf(i) || order.precedes(moment, appliedOf(i));
             };
-            if (moments.isEmpty() || groups.contains(group)
+            if (moments.isEmpty() || groups.contains(group) || preinstalledGroups.contains(group)
                 || std::ranges::any_of(moments, isInTime)) {
                 continue;
             }

@@ -25,6 +25,6 @@ namespace castello {
 /// Custom resources that may be applied before their definitions are there, or their webhook
 /// answers. Precondition: no cycles.
 [[nodiscard]] QList<FluxFinding> checkDefinitions(
-    const QList<FluxUnit> &units, const FluxOrdering &order);
+    const QList<FluxUnit> &units, const FluxOrdering &order, const QStringList &preinstalledGroups);
 
 } // namespace castello

@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/doctor/fluxchecks.h"
 #include "model/doctor/fluxneeds.h"
+#include "model/doctor/helmfiles.h"
 
 #include <algorithm>
 
@@ -136,7 +137,7 @@ FluxExamination examineFlux(const QMap<QString, QByteArray> &files, const QStrin
     if (order.cycles().isEmpty()) {
         const FluxNeeds needs(units);
         const QList<Application> applications = applicationsOf(units, needs);
-        found.findings += checkDefinitions(units, order);
+        found.findings += checkDefinitions(units, order, groupsOfHelmfiles(files));
         found.findings += checkNeedlessWaits(units, order, needs, applications);
         for (const Application &application : applications) {
             found.forecasts.append(forecastOf(application, units, order));

@@ -6,7 +6,9 @@
 #include "model/castle/castlereader.h"
 #include "model/document/patchfiles.h"
 #include "model/validate/clearsecrets.h"
+#include "model/validate/typographicquotes.h"
 #include "model/validate/validate.h"
+#include "model/yaml/sourcetext.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 
@@ -51,7 +53,7 @@ Result<QByteArray> readFile(const QString &path)
             Text::tr("“%1” cannot be read to its end").arg(path),
             file.errorString());
     }
-    return text;
+    return withUtf16Converted(text); // a truncated file has an odd length, and stays too large
 }
 
 Diagnostic syntaxFinding(const YamlError &error)
@@ -150,6 +152,7 @@ void CastleDocument::parse()
             {}});
     }
     m_value = *value;
+    m_diagnostics += findTypographicQuotes(*value, m_text);
     CastleReading reading = readCastle(*value);
     m_castle = std::move(reading.castle);
     m_diagnostics += reading.diagnostics;

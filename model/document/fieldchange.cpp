@@ -3,6 +3,7 @@
 #include "model/document/fieldchange.h"
 
 #include "model/base/text.h"
+#include "model/castle/leafwriter.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 #include "model/yaml/yamlscalar.h"
@@ -22,10 +23,25 @@ const YamlValue *valueAt(const YamlValue &document, const QString &path)
     return findYamlValue(document, splitYamlPath(path).value_or(QStringList()));
 }
 
-QStringList split(const QString &list)
+/// A kernel argument may contain commas: `console=ttyS0,115200`.
+QStringList split(const SchemaField &field, const QString &list)
 {
     static const QRegularExpression separator(uR"([,;\s]+)"_s);
-    return list.split(separator, Qt::SkipEmptyParts);
+    static const QRegularExpression spaces(uR"(,?(?:\s+|\z))"_s);
+    return list.split(field.key == u"kernelArgs" ? spaces : separator, Qt::SkipEmptyParts);
+}
+
+/// The field of a data disk stands for its size, in the short form and in the long one.
+bool isDataDisk(const QString &path)
+{
+    const QStringList keys = splitYamlPath(path).value_or(QStringList());
+    return keys.size() == 4 && keys.first() == u"groups" && keys.at(2) == u"dataDisks";
+}
+
+QString pathOfValue(const YamlValue &document, const QString &path)
+{
+    const QString size = childYamlPath(path, u"size");
+    return isDataDisk(path) && valueAt(document, size) ? size : path;
 }
 
 /// `disk=ssd, gpu=true`; values may hold blanks, and commas before which no name stands.
@@ -37,6 +53,15 @@ QMap<QString, QString> splitPairs(const QString &text)
         pairs.insert(part.section(u'=', 0, 0).trimmed(), part.section(u'=', 1).trimmed());
     }
     return pairs;
+}
+
+/// The file's form `{disk: ssd}`, which the help shows, may be typed as well.
+QString pairsText(const QString &typed)
+{
+    const auto read = readYaml(typed.toUtf8());
+    return typed.startsWith(u'{') && read
+        ? *fieldText(YamlValue::mapping({{u"pairs"_s, *read}}), u"pairs"_s)
+        : typed;
 }
 
 /// Plain where the emitter would dare it, and where a form is given (addresses, versions, names)
@@ -188,26 +213,36 @@ QList<PathEdit> editsFor(
         return pairEdits(value, path, text);
     }
     if (field.kind == FieldKind::List) {
-        const QStringList items = split(text);
-        const QStringList before = split(fieldText(document, path).value_or(QString()));
+        const QStringList items = split(field, text);
+        const QStringList before = split(field, fieldText(document, path).value_or(QString()));
         if (before == items && value) {
             return {};
         }
-        return value && value->isSequence() && !before.isEmpty() && !items.isEmpty()
+        if (value && value->isScalar() && field.itemKind == FieldKind::AddressRange
+            && items.size() == 1) {
+            return {{path, yamlOf(field.itemKind, {}, items.first())}};
+        }
+        return value && value->isSequence() && !before.isEmpty() && !items.join(u' ').contains(u',')
+                && !items.isEmpty()
             ? listEdits(field, path, before, items)
             : QList<PathEdit> {{path, yamlOfList(field, items)}};
     }
     if (value && fieldText(document, path) == text) {
         return {};
     }
-    return {{path, yamlOf(field.kind, field.pattern, text)}};
+    const QString disk = path.section(u'.', 0, -2);
+    if (const YamlValue *size = valueAt(document, disk);
+        isDataDisk(disk) && size && size->isScalar()) {
+        return {{disk, u"{size: %1, %2: %3}"_s.arg(size->text(), field.key, textYaml(text))}};
+    }
+    return {{pathOfValue(document, path), yamlOf(field.kind, field.pattern, text)}};
 }
 
 } // namespace
 
 std::optional<QString> fieldText(const YamlValue &document, const QString &path)
 {
-    const YamlValue *value = valueAt(document, path);
+    const YamlValue *value = valueAt(document, pathOfValue(document, path));
     if (!value || value->isNull()) {
         return {};
     }
@@ -229,7 +264,8 @@ Result<DocumentChange> changeField(
             Text::tr("The text cannot be read now; correct it in the text view first"));
     }
     const SchemaField &field = target.field;
-    const QString typed = text.trimmed();
+    const QString typed
+        = field.kind == FieldKind::Pairs ? pairsText(text.trimmed()) : text.trimmed();
     if (typed.isEmpty()) {
         if (field.isRequired && field.kind != FieldKind::List) {
             return failure(ErrorCode::InvalidInput, Text::tr("This must not be empty"));

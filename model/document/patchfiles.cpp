@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/document/realpath.h"
 #include "model/validate/clearsecrets.h"
+#include "model/yaml/sourcetext.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 
@@ -59,7 +60,7 @@ QString read(TalosPatch &patch,
         return Text::tr("There is no patch “%1” beside the castle that could be read")
             .arg(patch.file);
     }
-    const QByteArray text = file.read(kLargestPatch + 1);
+    const QByteArray text = withUtf16Converted(file.read(kLargestPatch + 1));
     if (text.size() > kLargestPatch) {
         return Text::tr("“%1” is larger than 1 MiB; that is no patch").arg(patch.file);
     }

@@ -15,6 +15,7 @@ target_sources(castello_model PRIVATE
     newcastle.cpp
     operators.cpp
     placing.cpp
+    presets.cpp
     removing.cpp
     rename.cpp
 )

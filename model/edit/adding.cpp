@@ -1,11 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/base/text.h"
 #include "model/edit/alterations.h"
 #include "model/edit/castlechange.h"
 #include "model/edit/freeplaces.h"
 #include "model/edit/gestureparts.h"
+#include "model/edit/presets.h"
 #include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
+#include "model/validate/rules.h"
 
 #include <algorithm>
 
@@ -126,6 +129,33 @@ Result<AddedService> addMachines(Castle &castle, MachineRole role, const QString
         groupPath(group.key)};
 }
 
+Result<AddedService> addGpuWorker(Castle &castle, PaletteKind kind, const QString &target)
+{
+    QStringList taken;
+    for (const Group &group : std::as_const(castle.groups)) {
+        taken << group.key << group.id;
+    }
+    return addMachines(castle, MachineRole::Worker, target)
+        .transform([&](const AddedService &added) {
+            Group &group = *groupOfItem(castle, added.path);
+            group.key = group.id = freeName(u"gpu"_s, taken);
+            group.count = 1;
+            group.hosts = group.hosts.mid(0, 1);
+            equipWithGpu(group, kind);
+            return AddedService {Text::tr("Add a GPU worker"), groupPath(group.key)};
+        });
+}
+
+Result<AddedService> addTailscaleAt(Castle &castle, const QString &target)
+{
+    Group *group = groupOfItem(castle, target);
+    return addTailscale(castle, group).transform([group] {
+        return group != nullptr
+            ? AddedService {Text::tr("Add Tailscale to %1").arg(group->key), groupPath(group->key)}
+            : AddedService {Text::tr("Add Tailscale to all machines"), {}};
+    });
+}
+
 Result<AddedService> add(Castle &castle, PaletteKind kind, const QString &target)
 {
     switch (kind) {
@@ -135,6 +165,12 @@ Result<AddedService> add(Castle &castle, PaletteKind kind, const QString &target
         return addMachines(castle, MachineRole::ControlPlane, target);
     case PaletteKind::Workers:
         return addMachines(castle, MachineRole::Worker, target);
+    case PaletteKind::IntelGpuWorker:
+    case PaletteKind::AmdGpuWorker:
+    case PaletteKind::NvidiaGpuWorker:
+        return addGpuWorker(castle, kind, target);
+    case PaletteKind::Tailscale:
+        return addTailscaleAt(castle, target);
     case PaletteKind::Cloud:
         return addCloudAt(castle, target);
     case PaletteKind::Network:
@@ -259,6 +295,27 @@ Result<Addition> addFromPalette(const Castle &castle, PaletteKind kind, const QS
     Castle after = castle;
     const auto added = add(after, kind, target);
     return additionOf(castle, after, added);
+}
+
+Result<DocumentChange> addDataDisk(const Castle &castle, const QString &item, const QString &name)
+{
+    Castle after = castle;
+    Group *group = groupOfItem(after, item);
+    if (group == nullptr || !isDnsLabel(name)) {
+        return failure(
+            ErrorCode::InvalidInput, Text::tr("Use lowercase letters, digits and dashes"));
+    }
+    if (group->dataDisks.contains(name)) {
+        return failure(
+            ErrorCode::Conflict, Text::tr("The group already has a disk “%1”").arg(name));
+    }
+    constexpr int kStep = 50;
+    int size = 2 * kStep;
+    while (std::ranges::contains(group->dataDisks, Mebibytes::fromGibibytes(size))) {
+        size += kStep;
+    }
+    group->dataDisks.insert(name, Mebibytes::fromGibibytes(size));
+    return changeBetween(Text::tr("Add the disk %1 to %2").arg(name, group->key), castle, after);
 }
 
 QString obstacleToAdding(Castle castle, PaletteKind kind)

@@ -37,6 +37,10 @@ enum class PaletteKind {
     CloudNativePg,
     Headlamp,
     Reloader,
+    IntelGpuWorker,
+    AmdGpuWorker,
+    NvidiaGpuWorker,
+    Tailscale,
     Note, ///< this and the next are part of the drawing only, and change no castle
     Frame,
 };
@@ -99,5 +103,10 @@ struct Additions
 /// The same for several. What is in another one of them comes with that; of what there can be only
 /// one, there stays one. Errors: Conflict (nothing is left to duplicate).
 [[nodiscard]] Result<Additions> duplicateItems(const Castle &castle, const QStringList &paths);
+
+/// Gives a group another data disk, with a size that none of its disks has. Errors: InvalidInput
+/// (the name), Conflict.
+[[nodiscard]] Result<DocumentChange> addDataDisk(
+    const Castle &castle, const QString &item, const QString &name);
 
 } // namespace castello

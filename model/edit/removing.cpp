@@ -66,6 +66,9 @@ void removeLoadBalancer(Castle &castle)
 void removeNetwork(Castle &castle, const QString &key)
 {
     const Cidr cidr = castle.networks.take(key).cidr;
+    if (castle.components.longhorn && castle.components.longhorn->network == key) {
+        castle.components.longhorn->network.clear();
+    }
     for (Group &group : castle.groups) {
         group.addresses.remove(key);
     }
@@ -107,6 +110,7 @@ void removeLonghorn(Castle &castle)
     castle.versions.snapshotController.clear();
     for (Group &group : castle.groups) {
         group.dataDisks.remove(kLonghornDisk);
+        group.diskOptions.remove(kLonghornDisk);
     }
 }
 

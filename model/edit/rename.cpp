@@ -3,6 +3,7 @@
 #include "model/edit/rename.h"
 
 #include "model/base/text.h"
+#include "model/castle/leafwriter.h"
 #include "model/providers/providerkind.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlscalar.h"
@@ -101,6 +102,9 @@ Result<Addition> renameNetwork(const Castle &castle, const QString &key, const Q
                 .arg(name));
     }
     QList<PathEdit> edits;
+    if (castle.components.longhorn && castle.components.longhorn->network == key) {
+        edits.append({u"components.longhorn.network"_s, textYaml(name)});
+    }
     for (const Group &group : castle.groups) {
         if (group.addresses.contains(key)) {
             edits.append({childYamlPath(groupPath(group.key) + u".addresses"_s, key), {}, name});

@@ -3,6 +3,7 @@
 target_sources(castello_model PRIVATE
     cilium.cpp
     generators.cpp
+    proxy.cpp
     storagemachines.cpp
 )
 add_subdirectory(flux)

@@ -5,6 +5,7 @@
 #include "model/base/shellword.h"
 #include "model/generate/flux/charts.h"
 #include "model/generate/flux/fluxobjects.h"
+#include "model/generate/proxy.h"
 #include "model/yaml/yamlemitter.h"
 
 namespace castello {
@@ -90,13 +91,13 @@ YamlValue installerFiles(const Castle &castle, YamlValue files)
 }
 
 /// Never another one: Kubernetes lets nobody change a Job.
-YamlValue installerJob()
+YamlValue installerJob(const Castle &castle)
 {
     const YamlValue container = map({
         {u"name"_s, u"helm"_s},
         {u"image"_s, kHelmImage},
         {u"command"_s, texts({u"sh"_s, u"/chart/install.sh"_s})},
-        {u"env"_s, apiAddress()},
+        {u"env"_s, YamlValue::sequence(apiAddress().items() + proxyVariables(castle))},
         {u"volumeMounts"_s,
             YamlValue::sequence({map({{u"name"_s, u"chart"_s}, {u"mountPath"_s, u"/chart"_s}})})},
     });
@@ -164,7 +165,7 @@ QList<YamlValue> ciliumInstaller(const Castle &castle)
                 {u"install.sh"_s, installerScript(castle)},
                 {u"values.yaml"_s, QString::fromUtf8(emitYaml(ciliumValues(castle, 1)))},
             })),
-        installerJob()};
+        installerJob(castle)};
 }
 
 YamlValue ciliumInstallerScript(const Castle &castle)

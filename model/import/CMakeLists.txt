@@ -4,9 +4,11 @@ target_sources(castello_model PRIVATE
     assembly/assembling.cpp
     assembly/configdifference.cpp
     assembly/importedgroups.cpp
+    assembly/importedhardware.cpp
     assembly/importednetworks.cpp
     assembly/importedpatches.cpp
     assembly/importedsettings.cpp
+    assembly/othernetworks.cpp
     assembly/remainder.cpp
     assembly/secretsieve.cpp
     filekinds.cpp

@@ -109,7 +109,20 @@ SortedFile sortFile(const QString &name, const QByteArray &text)
     if (isTemplateName(name)) {
         return asTemplate(name);
     }
-    if (endsAs(name, {".md"_L1, ".backup"_L1, ".bak"_L1, ".orig"_L1, ".example"_L1, "~"_L1})) {
+    if (endsAs(name,
+            {"makefile"_L1,
+                "justfile"_L1,
+                "dockerfile"_L1,
+                "containerfile"_L1,
+                ".mk"_L1,
+                ".just"_L1,
+                ".sh"_L1,
+                ".md"_L1,
+                ".backup"_L1,
+                ".bak"_L1,
+                ".orig"_L1,
+                ".example"_L1,
+                "~"_L1})) {
         return {name, FileKind::Other, {}, noInputRemark()};
     }
     if (isTerraformState(text)) {

@@ -36,6 +36,18 @@ bool isSameFact(Fact fact, const QString &a, const QString &b)
 
 } // namespace
 
+std::optional<FoundAddress> FoundAddress::parse(const QString &text)
+{
+    const auto address = IpAddress::parse(text.section(u'/', 0, 0));
+    const int length = text.section(u'/', 1).toInt();
+    const bool isLinkLocal
+        = text.startsWith(u"169.254.") || text.startsWith(u"fe80:", Qt::CaseInsensitive);
+    if (!address || isLinkLocal || length < 1 || length > (text.contains(u':') ? 64 : 30)) {
+        return std::nullopt;
+    }
+    return FoundAddress {*address, length};
+}
+
 QString FoundCluster::resolved(const ForeignValue &value)
 {
     const QString why = whyUnresolved(value.text());
@@ -88,6 +100,23 @@ qsizetype FoundCluster::indexOf(const FoundMachine &machine) const
     return named >= 0 || !machine.address ? named : m_byAddress.value(*machine.address, -1);
 }
 
+qsizetype FoundCluster::indexByNameEnding(const FoundMachine &machine, qsizetype count) const
+{
+    const QString name = u'-' + shortName(machine.name);
+    QList<qsizetype> fitting;
+    for (qsizetype i = 0; i < count; ++i) {
+        const FoundMachine &other = m_machines.at(i);
+        if ((machine.address && other.address) || machine.name.isEmpty() || other.name.isEmpty()) {
+            continue;
+        }
+        if (const QString otherName = u'-' + shortName(other.name);
+            name.endsWith(otherName) || otherName.endsWith(name)) {
+            fitting.append(i);
+        }
+    }
+    return fitting.size() == 1 ? fitting.first() : -1;
+}
+
 void FoundCluster::addTo(qsizetype index, const FoundMachine &more)
 {
     using M = FoundMachine;
@@ -124,7 +153,23 @@ void FoundCluster::addTo(qsizetype index, const FoundMachine &more)
     fillUnsaid(machine, more, &M::place, &M::name, &M::role, &M::likelyRole);
     fillUnsaid(machine, more, &M::dns, &M::ntp, &M::mtu, &M::vlan, &M::bridge);
     fillUnsaid(machine, more, &M::host, &M::vmid, &M::cores, &M::cpuType, &M::memory);
-    fillUnsaid(machine, more, &M::systemDisk, &M::dataDisks);
+    fillUnsaid(machine, more, &M::systemDisk, &M::dataDisks, &M::storage, &M::dataStorages);
+    fillUnsaid(machine,
+        more,
+        &M::pciDevices,
+        &M::usbDevices,
+        &M::hasSecureBoot,
+        &M::image,
+        &M::ipv6,
+        &M::otherNetworks);
+    for (FoundAddress &own : machine.otherNetworks) {
+        const auto same
+            = std::ranges::find(more.otherNetworks, own.address, &FoundAddress::address);
+        if (same != more.otherNetworks.end() && own.bridge.isEmpty()) {
+            own.bridge = same->bridge;
+            own.vlan = std::max(own.vlan, same->vlan);
+        }
+    }
     if (machine.config.isEmpty()) {
         machine.config = more.config;
         fillUnsaid(
@@ -144,6 +189,18 @@ void FoundCluster::addMachines(const QList<FoundMachine> &machines)
     QSet<qsizetype> matched;
     for (FoundMachine machine : machines) {
         qsizetype index = indexOf(machine);
+        if (const qsizetype alike = index < 0 ? indexByNameEnding(machine, earlier) : -1;
+            alike >= 0 && !matched.contains(alike)) {
+            index = alike;
+            QString &name = m_machines[index].name;
+            report.add({ImportNote::Kind::Assumed,
+                machine.place,
+                machine.name,
+                ImportText::tr("is the same machine as %1, by the end of its name").arg(name)});
+            name = machine.name = machine.role && !m_machines.at(index).role
+                ? machine.name
+                : name; // Talos knows the host name
+        }
         if (index < 0 || index >= earlier || matched.contains(index)) {
             if (m_isClosed) {
                 report.leaveOut(machine.place,
@@ -166,6 +223,25 @@ void FoundCluster::addMachines(const QList<FoundMachine> &machines)
         matched.insert(index);
         addTo(index, machine);
     }
+}
+
+void FoundCluster::dropUnmatchedVms()
+{
+    const auto isUnmatched
+        = [](const FoundMachine &machine) { return !machine.role && !machine.address; };
+    if (std::ranges::all_of(m_machines, isUnmatched)) {
+        return;
+    }
+    for (const FoundMachine &machine : std::as_const(m_machines)) {
+        if (isUnmatched(machine)) {
+            report.leaveOut(machine.place,
+                machine.name,
+                ImportText::tr("this VM matches no node by name or address"));
+        }
+    }
+    m_machines.removeIf(isUnmatched);
+    m_byAddress.clear();
+    m_byName.clear();
 }
 
 std::unexpected<Error> severalClusters(const QStringList &places)

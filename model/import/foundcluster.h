@@ -19,6 +19,31 @@ struct ConfigPart : ForeignValue
     bool isOfWholeConfig = false; ///< what that does not say, its machine does not have
 };
 
+/// What an image has besides Talos and the extensions that Castello adds by itself.
+struct FoundImage
+{
+    QStringList extensions {};
+    QStringList kernelArgs {};
+
+    friend bool operator==(const FoundImage &, const FoundImage &) = default;
+};
+
+/// A static address on another interface than the first, or the IPv6 address of an interface.
+struct FoundAddress
+{
+    IpAddress address;
+    int prefixLength = 0;
+    std::optional<IpAddress> gateway {};
+    int mtu = 0;
+    int vlan = 0;
+    QString bridge {};
+
+    /// Of `ADDRESS/BITS`.
+    [[nodiscard]] static std::optional<FoundAddress> parse(const QString &text);
+    [[nodiscard]] Cidr network() const { return Cidr::around(address, prefixLength); }
+    friend bool operator==(const FoundAddress &, const FoundAddress &) = default;
+};
+
 /// Unset, empty or 0 = no file says.
 struct FoundMachine
 {
@@ -42,6 +67,14 @@ struct FoundMachine
     Mebibytes memory;
     Mebibytes systemDisk;
     QList<Mebibytes> dataDisks;
+    QString storage; ///< of the system disk
+    QStringList dataStorages; ///< in the order of dataDisks
+    QStringList pciDevices;
+    QStringList usbDevices;
+    bool hasSecureBoot = false;
+    std::optional<FoundImage> image; ///< nothing = FoundCluster::image
+    std::optional<FoundAddress> ipv6; ///< beside `address`
+    QList<FoundAddress> otherNetworks;
     QMap<QString, Mebibytes> volumes; ///< user volumes, with the size that they ask of their disk
     QMap<QString, QString> labels;
     QMap<QString, QString> taints;
@@ -64,6 +97,8 @@ enum class Fact {
     Vip,
     PodSubnet,
     ServiceSubnet,
+    PodSubnetIpv6,
+    ServiceSubnetIpv6,
     DnsDomain,
     Cni,
     NoKubeProxy,
@@ -90,6 +125,7 @@ class FoundCluster
 {
 public:
     ImportReport report;
+    FoundImage image; ///< of the machines that have none of their own
 
     /// Who tells a fact first is right; the report has who says otherwise, and what is unresolved.
     void tell(Fact fact, const ForeignValue &value);
@@ -110,8 +146,15 @@ public:
     [[nodiscard]] qsizetype indexOf(const FoundMachine &machine) const;
     [[nodiscard]] const QList<FoundMachine> &machines() const { return m_machines; }
     void addTo(qsizetype index, const FoundMachine &more);
+    /// Leaves out the VMs that have no address and no role. For use when a tool has listed all
+    /// nodes; no machine may be added afterwards.
+    void dropUnmatchedVms();
 
 private:
+    /// For a VM and a node that two tools name differently, such as `k8s-cp-0` and `cp-0`. -1
+    /// unless exactly one of the first `count` machines fits.
+    [[nodiscard]] qsizetype indexByNameEnding(const FoundMachine &machine, qsizetype count) const;
+
     QMap<Fact, Told> m_facts;
     QList<FoundMachine> m_machines;
     QMap<IpAddress, qsizetype> m_byAddress;

@@ -56,6 +56,9 @@ public:
         readMachineConfigs(
             ofKind(FileKind::MachineConfig), ofKind(FileKind::Talosconfig), m_files, m_found);
         tellOfTheRest();
+        if (m_hasNodeList) {
+            m_found.dropUnmatchedVms();
+        }
         if (m_found.machines().isEmpty()) {
             return noMachine();
         }
@@ -135,6 +138,7 @@ private:
         }
         const SortedFile &config = configs.first();
         m_files.settle(config.name);
+        m_hasNodeList = true;
         if (config.documents.first()[u"nodes"].value.items().size() > kMostImportedMachines) {
             return tooManyMachines();
         }
@@ -178,7 +182,7 @@ private:
             } else if (m_files.isSettled(file.name)) {
                 continue;
             } else if (file.kind == FileKind::Schematic) {
-                takeSchematic(file.documents.first(), m_found);
+                takeSchematic(file.documents.first(), m_found.image, m_found);
             } else if (file.remark == noInputRemark() || file.kind == FileKind::Terraform) {
                 m_found.report.passBy(file.name, file.remark);
             } else {
@@ -214,6 +218,7 @@ private:
     ForeignFiles m_files;
     QList<SortedFile> m_sorted;
     QString m_state;
+    bool m_hasNodeList = false;
 };
 
 } // namespace

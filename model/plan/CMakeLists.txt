@@ -13,6 +13,7 @@ target_sources(castello_model PRIVATE
     hiddenvm.cpp
     lifespan.cpp
     machinesteps.cpp
+    migration.cpp
     observed.cpp
     ownership.cpp
     plan.cpp

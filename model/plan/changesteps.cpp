@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/generate/storagemachines.h"
+#include "model/plan/migration.h"
 #include "model/plan/ownership.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
@@ -471,13 +472,16 @@ bool isChangedInTurn(const PlanDraft &draft, const Machine &machine)
 void addVmChanges(StepChain &chain, const QList<Difference> &differences)
 {
     const auto isOfVm = [](const Difference &difference) {
-        return !isConfig(difference) && !isGrowth(difference);
+        return !isConfig(difference) && !isGrowth(difference) && !isMigration(difference);
     };
     if (std::ranges::any_of(differences, isOfVm)) {
         chain.then(StepKind::ConfigureVm);
     }
     if (std::ranges::any_of(differences, isGrowth)) {
         chain.then(StepKind::ResizeDisk);
+    }
+    if (std::ranges::any_of(differences, isMigration)) {
+        chain.then(StepKind::MigrateVm);
     }
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/drift.h"
 
+#include "model/plan/migration.h"
 #include "model/plan/providerplanner.h"
 
 #include <algorithm>
@@ -79,6 +80,9 @@ QList<Difference> differencesOf(const PlanDraft &draft, const Machine &machine)
     const QList<AttributeChange> drift = draft.plannerOf(vm->host).driftOf(machine, *vm);
     for (const AttributeChange &change : drift) {
         differences.append({change, disruptionFor(draft, machine, *vm, change)});
+    }
+    if (const auto migration = migrationOf(draft, machine)) {
+        differences.append(*migration);
     }
     addConfigDifference(differences, draft.world.machines.value(machine.id));
     return differences;

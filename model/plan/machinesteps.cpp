@@ -6,6 +6,7 @@
 #include "model/plan/changesteps.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/removalsteps.h"
+#include "model/plan/upgraderoute.h"
 #include "model/plan/upgradesteps.h"
 
 #include <QCoreApplication>
@@ -141,7 +142,7 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
     }
     change.action = Action::Update;
     change.attributes = upgradesOf(draft, machine) + differences;
-    if ((vm->isRunning && disruptionOf(found) == Disruption::Restart)
+    if ((vm->isRunning && disruptionOf(found) == Disruption::Restart) || needsImage(draft, machine)
         || std::ranges::contains(change.attributes, u"talos"_s, &AttributeChange::attribute)) {
         change.reason = QCoreApplication::translate("castello::Planner", "is restarted");
     }

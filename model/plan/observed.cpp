@@ -3,6 +3,7 @@
 #include "model/plan/observed.h"
 
 #include <QCryptographicHash>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -118,6 +119,15 @@ QString writeOwnershipClaim(const OwnershipClaim &claim)
     if (claim.bornAt) {
         fields.insert(u"born"_s, toText(*claim.bornAt));
     }
+    if (claim.managesImage) {
+        fields.insert(u"image"_s, true);
+    }
+    if (claim.hasSecureBoot) {
+        fields.insert(u"secureBoot"_s, true);
+    }
+    if (!claim.devices.isEmpty()) {
+        fields.insert(u"devices"_s, QJsonArray::fromStringList(claim.devices));
+    }
     const QJsonObject line {{u"castello"_s, fields}};
     return QString::fromUtf8(QJsonDocument(line).toJson(QJsonDocument::Compact));
 }
@@ -129,6 +139,9 @@ static std::optional<OwnershipClaim> readClaimLine(const QString &line)
     const QJsonValue clone = fields.take("clone"_L1);
     const QJsonValue lease = fields.take("lease"_L1);
     const QJsonValue born = fields.take("born"_L1);
+    const QJsonValue image = fields.take("image"_L1);
+    const QJsonValue secureBoot = fields.take("secureBoot"_L1);
+    const QJsonValue devices = fields.take("devices"_L1);
     static const QStringList keys {
         u"castle"_s, u"config"_s, u"machine"_s, u"machineName"_s, u"name"_s};
     if (object.size() != 1 || fields.keys() != keys) {
@@ -140,6 +153,9 @@ static std::optional<OwnershipClaim> readClaimLine(const QString &line)
         fields.value("machineName"_L1).toString(),
         fields.value("config"_L1).toString(u"not text"_s),
         {}};
+    claim.managesImage = image.toBool();
+    claim.hasSecureBoot = secureBoot.toBool();
+    claim.devices = devices.toVariant().toStringList();
     if (!clone.isUndefined()) {
         claim.clone = readUuid(clone);
     }

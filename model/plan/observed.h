@@ -51,6 +51,12 @@ struct OwnershipClaim
     /// Since when the machine is there, or ours. Not what the provider tells: a clone inherits
     /// that.
     std::optional<QDateTime> bornAt {};
+    /// The castle has chosen the machine's image at some time, so the image follows the castle from
+    /// then on. Without this, the image of a template or one installed by hand is kept.
+    bool managesImage = false;
+    bool hasSecureBoot = false; ///< it was created with it
+    /// The devices that Castello attached, and so may detach: `pci/gpu`, `usb/zigbee`.
+    QStringList devices {};
     /// Whether a machine config was sent, as far as one knows: not of one that was adopted.
     [[nodiscard]] bool hasConfig() const;
     friend bool operator==(const OwnershipClaim &, const OwnershipClaim &) = default;
@@ -71,8 +77,8 @@ struct OwnershipClaim
 /// stays as it is.
 [[nodiscard]] QString withOwnershipClaim(const QString &description, const OwnershipClaim &claim);
 /// Reads the last line that is a claim, strictly: exactly our keys, of which only `clone`,
-/// `lease` and `born` may be missing, canonical UUIDs, names that are DNS labels, a digest that is
-/// empty or 64 hex digits. Anything else is no claim.
+/// `lease`, `born`, `image`, `secureBoot` and `devices` may be missing, canonical UUIDs, names that
+/// are DNS labels, a digest that is empty or 64 hex digits. Anything else is no claim.
 [[nodiscard]] std::optional<OwnershipClaim> readOwnershipClaim(const QString &description);
 
 /// Where a VM is at its provider.
@@ -151,7 +157,7 @@ struct ObservedMachine
     bool isReady = false; ///< the Kubernetes node is Ready
     QString talosVersion;
     QString kubernetesVersion {}; ///< of its kubelet; `v1.36.2`
-    QStringList missingExtensions {}; ///< that the castle needs and its image lacks
+    QStringList missingExtensions {}; ///< of components, on a provider's official image
     std::optional<bool> hasEncryptedDisk {}; ///< asked only where `config` is not current
     /// How the machine config that it has stands to the one that the castle describes.
     enum class Config {
@@ -175,6 +181,8 @@ struct ObservedMachine
     QString lastTalosVersion {}; ///< as its kubelet told it, also of a machine that is away
     UpgradeMark upgrade {};
     QString bootId {}; ///< asked only where `upgrade` has one
+    bool needsImage = false; ///< an upgrade must install the schematic of its group
+    QStringList extensions {}; ///< that it has; asked only where it may need an image
     friend bool operator==(const ObservedMachine &, const ObservedMachine &) = default;
 };
 
@@ -248,7 +256,7 @@ struct ObservedWorld
     /// Name → MachineId, else SMBIOS UUID, of its machine, which may be gone; null where the
     /// kubelet does not tell.
     QMap<QString, QUuid> kubernetesNodes;
-    QMap<HostRef, bool> hasImage; ///< whether the castle's image lies on the host's image storage
+    QMap<HostRef, QStringList> images; ///< on the host's image storage, by imageOwner
     QList<HostRef> hostsReceivingImage {}; ///< it is being written there, or was a moment ago
     /// By provider, names of storages that are the same on every host.
     QMap<QString, QStringList> sharedStorages;
@@ -271,6 +279,9 @@ struct ObservedWorld
     ObservedVolumes volumes {}; ///< asked only for a plan
     ObservedReplicas replicas {}; ///< asked only for the plan of a deploy
     CommandScope scope {}; ///< where it was observed
+    /// The machines that the user asked to migrate to their hosts in the castle. All others stay
+    /// where they are.
+    QList<MachineId> migrations {};
     friend bool operator==(const ObservedWorld &, const ObservedWorld &) = default;
 };
 

@@ -45,6 +45,7 @@ struct Step
     std::chrono::seconds deadline {300}; ///< the step is given up after this long
     QString version {}; ///< of Talos or Kubernetes, to which an upgrade goes; its id ends in `@`
                         ///< and that
+    QString group {}; ///< of EnsureImage: the imageOwner
     friend bool operator==(const Step &, const Step &) = default;
 };
 

@@ -51,6 +51,9 @@ QJsonObject toJson(const Step &step)
     if (!step.original.isEmpty()) {
         object.insert(u"template"_s, idToJson(step.original));
     }
+    if (!step.group.isEmpty()) {
+        object.insert(u"group"_s, step.group);
+    }
     if (!step.version.isEmpty()) {
         object.insert(u"version"_s, step.version);
     }
@@ -223,6 +226,9 @@ Step readStep(const QJsonValue &value, QString &fault)
     }
     if (reader.has(u"template"_s)) {
         step.original = reader.id(u"template"_s);
+    }
+    if (reader.has(u"group"_s)) {
+        step.group = reader.text(u"group"_s);
     }
     if (reader.has(u"version"_s)) {
         step.version = reader.text(u"version"_s);

@@ -8,6 +8,7 @@
 #include "model/plan/etcdmembers.h"
 #include "model/plan/gitopssteps.h"
 #include "model/plan/machinesteps.h"
+#include "model/plan/migration.h"
 #include "model/plan/plandraft.h"
 #include "model/plan/plannotes.h"
 #include "model/plan/providerplanner.h"
@@ -100,6 +101,8 @@ Result<void> prepare(PlanDraft &draft)
              requireStepwiseCharts,
              requireSamePodNetwork,
              requireSameEncryption,
+             requireSameSecureBoot,
+             requirePossibleMigrations,
              requireKeptVolumes}) {
         if (auto result = check(draft); !result) {
             return result;
@@ -174,6 +177,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addResourceNotes(draft);
     addOwnershipNotes(draft);
     addPlacementNotes(draft);
+    addMigrationNotes(draft);
     for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
         kindOf(provider).planner.addNotes(draft, key);
     }

@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/generate/storagemachines.h"
 #include "model/plan/hiddenvm.h"
+#include "model/plan/migration.h"
 #include "model/plan/removalsteps.h"
 
 #include <algorithm>
@@ -103,9 +104,9 @@ void addPlacementNotes(PlanDraft &draft)
 {
     for (const Machine &machine : std::as_const(draft.wanted)) {
         const VmRef place = draft.places.value(machine.id);
-        if (place.host != machine.host) {
-            draft.plan.notes.append(
-                Text::tr("%1 is on %2, the castle says %3; it stays where it is")
+        if (place.host != machine.host && !migrationOf(draft, machine)) {
+            draft.plan.notes.append(Text::tr(
+                "%1 is on %2, the castle says %3; it stays where it is until you migrate it")
                     .arg(machine.name, place.host.toString(), machine.host.toString()));
         }
     }

@@ -56,6 +56,11 @@ public:
     {
         return machine;
     }
+    /// Why the VM must be off while it migrates to the machine's host, translated; empty = it
+    /// migrates live. Errors: Conflict if it cannot migrate, which is the default.
+    [[nodiscard]] virtual Result<QString> judgeMigration(
+        const PlanDraft &draft, const Machine &machine, const ObservedVm &vm) const;
+
     /// What is destroyed with a VM besides its disks, translated.
     [[nodiscard]] virtual QStringList lossesOf(const ObservedVm &) const { return {}; }
     /// What a person should know besides the steps.

@@ -65,6 +65,7 @@ enum class StepKind {
     RestoreVolume, ///< of one claim
     ListVolumes, ///< the list beside the castle is that of this cluster
     RenewTofu, ///< the OpenTofu project beside the castle says what it does, and what lives
+    MigrateVm, ///< to its host in the castle; live if it runs
 };
 
 /// What plans need to know about a kind of step. Most kinds have none of these.

@@ -168,6 +168,12 @@ QString livingTalos(const PlanDraft &draft, const Machine &machine)
     return seen.talosVersion.isEmpty() ? seen.lastTalosVersion : seen.talosVersion;
 }
 
+bool needsImage(const PlanDraft &draft, const Machine &machine)
+{
+    return draft.world.machines.value(machine.id).needsImage
+        && !livingTalos(draft, machine).isEmpty();
+}
+
 Result<QList<UpgradeStage>> upgradeRoute(const PlanDraft &draft)
 {
     if (const auto known = requireKnownKubernetes(draft); !known) {
@@ -182,6 +188,11 @@ Result<QList<UpgradeStage>> upgradeRoute(const PlanDraft &draft)
     QString kubernetes = living;
     QStringList talosHops = hopsOf(Product::Talos, talos, wanted.talos);
     QStringList kubernetesHops = hopsOf(Product::Kubernetes, living, wanted.kubernetes);
+    if (talosHops.isEmpty() && std::ranges::any_of(draft.wanted, [&draft](const Machine &it) {
+            return needsImage(draft, it);
+        })) {
+        talosHops = {wanted.talos};
+    }
     QList<UpgradeStage> route;
     while (!talosHops.isEmpty() || !kubernetesHops.isEmpty()) {
         Result<void> safe;

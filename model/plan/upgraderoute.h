@@ -25,6 +25,9 @@ struct UpgradeStage
 /// the castle's Talos, or was adopted, and nobody knows what its image holds.
 [[nodiscard]] QString livingTalos(const PlanDraft &draft, const Machine &machine);
 
+/// Whether the machine is upgraded for its extensions or kernel arguments, whatever its version.
+[[nodiscard]] bool needsImage(const PlanDraft &draft, const Machine &machine);
+
 /// No minor version is skipped, and every Talos on the way runs the Kubernetes that is there.
 /// Errors: Conflict when there is no such way, or none that is safe.
 [[nodiscard]] Result<QList<UpgradeStage>> upgradeRoute(const PlanDraft &draft);

@@ -3,6 +3,7 @@
 #include "model/plan/upgradesteps.h"
 
 #include "model/base/text.h"
+#include "model/generate/talos/schematic.h"
 #include "model/plan/upgraderoute.h"
 
 #include <algorithm>
@@ -73,10 +74,30 @@ bool isBehind(const PlanDraft &draft, const Machine &machine, const QString &tal
     return !living.isEmpty() && isOlderVersion(living, talos);
 }
 
+/// A machine does not report the kernel arguments of its image.
+QList<AttributeChange> imageChanges(const PlanDraft &draft, const Machine &machine)
+{
+    const Schematic wanted = schematicOf(draft.castle, machine);
+    const QStringList present = draft.world.machines.value(machine.id).extensions;
+    const auto listed
+        = [](const QStringList &names) { return names.join(u", ").remove(u"siderolabs/"_s); };
+    QList<AttributeChange> changes;
+    if (present != wanted.officialExtensions) {
+        changes.append({u"extensions"_s, listed(present), listed(wanted.officialExtensions)});
+    }
+    if (changes.isEmpty() || !wanted.extraKernelArgs.isEmpty()) {
+        changes.append({u"kernelArgs"_s, {}, u'[' + wanted.extraKernelArgs.join(u", ") + u']'});
+    }
+    return changes;
+}
+
 void addTalosStage(PlanDraft &draft, const QString &version, QList<StepId> &last)
 {
     QList<Machine> machines = controlPlanesFirst(draft.wanted);
-    machines.removeIf([&](const Machine &it) { return !isBehind(draft, it, version); });
+    machines.removeIf([&](const Machine &it) {
+        return !isBehind(draft, it, version)
+            && !(version == draft.castle.versions.talos && needsImage(draft, it));
+    });
     Rollout rollout(draft, version, last);
     rollout.onAll(StepKind::PullInstaller, machines);
     for (const Machine &machine : std::as_const(machines)) {
@@ -229,8 +250,12 @@ QList<AttributeChange> upgradesOf(const PlanDraft &draft, const Machine &machine
     const Versions &wanted = draft.castle.versions;
     const QString kubelet = draft.world.machines.value(machine.id).kubernetesVersion;
     QList<AttributeChange> changes;
-    if (draft.has(upgradeStepId(StepKind::UpgradeTalos, machine.name, wanted.talos))) {
+    if (draft.has(upgradeStepId(StepKind::UpgradeTalos, machine.name, wanted.talos))
+        && isBehind(draft, machine, wanted.talos)) {
         changes.append({u"talos"_s, livingTalos(draft, machine), wanted.talos});
+    }
+    if (needsImage(draft, machine)) {
+        changes += imageChanges(draft, machine);
     }
     if (draft.has(upgradeStepId(StepKind::UpgradeKubelet, machine.name, wanted.kubernetes))
         && kubelet != wanted.kubernetes) {

@@ -55,8 +55,8 @@ QString upgradeCommand(const PlanDraft &draft, const Machine &machine)
                              .first();
     const IpAddress address
         = draft.world.machines.value(machine.id).address.value_or(machine.address());
-    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(address.toString(),
-        installerImage(draft.castle, kindAt(draft.castle, machine.host).platform, next));
+    return u"talosctl upgrade --nodes %1 --image %2"_s.arg(
+        address.toString(), installerImage(draft.castle, machine, next));
 }
 
 } // namespace
@@ -81,15 +81,6 @@ Result<void> requireReachableVersions(const PlanDraft &draft)
                              "cluster cannot go back; write %2 as versions.kubernetes")
                         .arg(machine.name, living, wanted));
             }
-        }
-        if (!seen.missingExtensions.isEmpty()
-            && !kindAt(draft.castle, machine.host).platform.startsFromOfficialImage) {
-            return failure(ErrorCode::Conflict,
-                Text::tr("the castle needs the system extension %1 now, which the Talos on %2 "
-                         "lacks; “%3” brings it, machine by machine, then deploy again")
-                    .arg(seen.missingExtensions.join(", "_L1),
-                        machine.name,
-                        upgradeCommand(draft, machine)));
         }
     }
     return {};
@@ -175,14 +166,33 @@ Result<void> requireSameEncryption(const PlanDraft &draft)
         const bool beginsOrEnds
             = (settings.contains("encryption"_L1) || settings.contains("systemDiskEncryption"_L1))
             && seen.hasEncryptedDisk == !wantsKeys;
-        const bool changesKey
-            = wantsKeys && settings.contains("nodeID"_L1) && settings.contains("kms"_L1);
+        const bool changesKey = wantsKeys
+            && std::ranges::count_if(std::array {kKeyOfMachine, kKeyOfTpm, "kms"_L1},
+                   [&settings](QLatin1StringView source) { return settings.contains(source); })
+                > 1;
         if (beginsOrEnds || changesKey) {
             return failure(ErrorCode::Conflict,
                 Text::tr("%1 lives with disks that are encrypted in another way, or not at all, "
                          "than cluster.diskEncryption says, and could not read them after its next "
                          "start; write the old value again, or destroy the castle and deploy it "
                          "anew")
+                    .arg(machine.name));
+        }
+    }
+    return {};
+}
+
+// Firmware with enrolled keys does not start the unsigned image that the next upgrade would
+// install.
+Result<void> requireSameSecureBoot(const PlanDraft &draft)
+{
+    for (const Machine &machine : draft.wanted) {
+        const ObservedVm *vm = draft.findVm(machine.id);
+        if (vm != nullptr && vm->claim && vm->claim->configDigest != unknownConfigDigest()
+            && vm->claim->hasSecureBoot != machine.hasSecureBoot) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("Secure Boot cannot be switched for %1, which already exists. Write the "
+                         "old value again, and add a new group with the other value")
                     .arg(machine.name));
         }
     }
@@ -197,7 +207,7 @@ void addEncryptionNote(PlanDraft &draft)
               return seen.hasEncryptedDisk.value_or(false)
                   && seen.changedSettings.contains("endpoint"_L1);
           });
-    if (mayHaveMoved && !source.isEmpty() && source != kKeyOfMachine) {
+    if (mayHaveMoved && !source.isEmpty() && source != kKeyOfMachine && source != kKeyOfTpm) {
         draft.plan.notes.append(
             Text::tr("from their next start on, the machines ask %1 for the keys of their disks; "
                      "it must know those that they have")

@@ -31,4 +31,7 @@ void addEncryptionNote(PlanDraft &draft);
 /// ones.
 void addVersionNotes(PlanDraft &draft);
 
+/// Errors: Conflict if `secureBoot` was changed for a machine that exists.
+[[nodiscard]] Result<void> requireSameSecureBoot(const PlanDraft &draft);
+
 } // namespace castello

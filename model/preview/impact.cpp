@@ -160,7 +160,7 @@ QStringList entriesOf(const Castle &castle)
     }
     entries << components.monitoring.value_or(Monitoring()).host
             << components.gatewayApi.value_or(GatewayApi()).hosts;
-    if (components.traefik) {
+    if (components.traefik && !components.traefik->isBehindTunnel) {
         const auto &address = components.traefik->address;
         entries
             << Text::tr("ports 80 and 443 of %1").arg(address ? address->toString() : u"Traefik"_s);

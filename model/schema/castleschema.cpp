@@ -174,10 +174,12 @@ FieldKind CastleSchema::kindOf(const Place &place)
         {u"address"_s, FieldKind::Address},
         {u"amount"_s, FieldKind::Amount},
         {u"cidr"_s, FieldKind::Cidr},
+        {u"disk"_s, FieldKind::Amount},
         {u"host"_s, FieldKind::Host},
         {u"pairs"_s, FieldKind::Pairs},
         {u"patches"_s, FieldKind::Fixed},
         {u"range"_s, FieldKind::AddressRange},
+        {u"ranges"_s, FieldKind::List},
         {u"recipient"_s, FieldKind::Recipient},
         {u"values"_s, FieldKind::Fixed},
     };

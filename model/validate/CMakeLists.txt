@@ -7,6 +7,7 @@ target_sources(castello_model PRIVATE
     backuprules.cpp
     chartrules.cpp
     clearsecrets.cpp
+    extensionrules.cpp
     patchsecrets.cpp
     dualstackrules.cpp
     foreignaddressrules.cpp
@@ -15,9 +16,12 @@ target_sources(castello_model PRIVATE
     machinerules.cpp
     obstacles.cpp
     patchrules.cpp
+    placedpatches.cpp
     quickfixes.cpp
+    routingrules.cpp
     rulecatalogue.cpp
     sourcerules.cpp
+    typographicquotes.cpp
     validate.cpp
     versionrules.cpp
 )

@@ -158,11 +158,13 @@ bool isTakenNamespace(const Castle &castle, const QString &name)
 
 void checkIngress(const Castle &castle, Findings &findings)
 {
-    if (castle.components.traefik && !castle.components.metallb && !hasProviderBalancer(castle)) {
+    if (castle.components.traefik && !castle.components.traefik->isBehindTunnel
+        && !castle.components.metallb && !hasProviderBalancer(castle)) {
         findings.error("ingress-without-pool",
             {u"components"_s, u"traefik"_s},
             Text::tr("Nothing gives the ingress an address, and it waits for one for ever"),
-            Text::tr("Write free addresses of a network as components.metallb.pool."),
+            Text::tr("Write free addresses of a network as components.metallb.pool, or set "
+                     "components.traefik.tunnel if a tunnel brings the traffic."),
             bringPool(castle));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
+#include "model/castle/secretreferences.h"
 #include "model/generate/flux/fluxcharts.h"
 #include "model/generate/flux/fluxitems.h"
 #include "model/generate/flux/fluxparts.h"
@@ -35,9 +36,7 @@ void checkChartName(const Castle &castle, const QString &key, Findings &findings
     constexpr qsizetype kLongest = 53; // Helm's releases
     const QStringList path {u"charts"_s, key};
     const QString space = namespaceOfChart(castle, key);
-    const bool isShared = std::ranges::any_of(castle.charts.keys(), [&](const QString &other) {
-        return other < key && namespaceOfChart(castle, other) == space;
-    });
+
     if (!isDnsLabel(key) || key.size() > kLongest || !isDnsLabel(space)) {
         findings.error("chart-name",
             path,
@@ -50,7 +49,7 @@ void checkChartName(const Castle &castle, const QString &key, Findings &findings
             Text::tr("“%1” is the name of a component; take that, or give the chart another name")
                 .arg(key));
     } else if (space != u"kube-system"
-        && (isShared || isTakenNamespace(castle, space) || castle.apps.contains(space))) {
+        && (isTakenNamespace(castle, space) || castle.apps.contains(space))) {
         findings.error("chart-name",
             path,
             Text::tr("“%1” is the namespace of something else").arg(space),
@@ -81,6 +80,29 @@ void checkChartSource(const QString &key, const HelmChart &chart, Findings &find
         findings.error("version-form",
             {u"charts"_s, key, u"version"_s},
             Text::tr("“%1” is no known version; write it like %2").arg(chart.version, u"1.2.3"_s));
+    }
+}
+
+void checkChartLogin(const Castle &castle, const QString &key, Findings &findings)
+{
+    const QString entry = castle.charts.value(key).credentials;
+    const QStringList path {u"charts"_s, key, u"credentials"_s};
+    if (!entry.isEmpty() && (!entry.startsWith(kRegistryEntryPrefix) || !isDnsLabel(entry))) {
+        findings.error("chart-source",
+            path,
+            Text::tr("This must name a key store entry that starts with “registry”, such as "
+                     "registry-charts"));
+    } else if (!entry.isEmpty() && chartLogin(castle, key).isEmpty()) {
+        findings.error("chart-source",
+            path,
+            Text::tr("A login is never sent over http://; use https:// for the repository"));
+    } else if (!chartLogin(castle, key).isEmpty() && !hasChartLogin(castle, key)) {
+        findings.warning("chart-login",
+            path,
+            Text::tr("Flux fetches %1 without its login, because the cluster has no SOPS key")
+                .arg(key),
+            Text::tr(
+                "Create the key with “castello identity cluster”, or in the set-up checklist."));
     }
 }
 
@@ -128,6 +150,7 @@ void checkCharts(const Castle &castle, Findings &findings)
     for (const auto &[key, chart] : castle.charts.asKeyValueRange()) {
         checkChartName(castle, key, findings);
         checkChartSource(key, chart, findings);
+        checkChartLogin(castle, key, findings);
         checkChartOrder(castle, key, findings);
         checkChartSecrets(key, chart, findings);
     }

@@ -31,7 +31,7 @@ const std::array<Pattern, 7> &patterns()
                 R"(![\w.-]{1,64}=[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an access token"),
             QRegularExpression(QStringLiteral(
-                R"(\b(gh[pousr]_[A-Za-z0-9]{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}))"))},
+                R"(\b(gh[pousr]_[A-Za-z0-9]{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|tskey-[\w-]{20,}))"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an AWS access key"),
             QRegularExpression(QStringLiteral(R"(\b(AKIA|ASIA)[A-Z0-9]{16}:[\w/+]{40})"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a password in an address"),
@@ -39,7 +39,7 @@ const std::array<Pattern, 7> &patterns()
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a secret"),
             QRegularExpression(
                 QStringLiteral(
-                    R"((?:^|[\s{,"'])(?:password|passwd|passphrase|token|api[_-]?token|token[_-]?secret|secret|private[_-]?key|api[_-]?key)["']?\s*:[ \t]+["']?(?!env-[a-z0-9-]+(?:[\s,}"']|$))[^\s#"'{\[])"),
+                    R"((?:^|[\s{,"'])(?:password|passwd|passphrase|token|api[_-]?token|token[_-]?secret|secret|private[_-]?key|api[_-]?key)["']?\s*:[ \t]+["']?(?!\$\(secret:|env-[a-z0-9-]+(?:[\s,}"']|$))[^\s#"'{\[])"),
                 CaseInsensitiveOption)},
     }};
     return list;
@@ -69,7 +69,8 @@ QList<Diagnostic> findClearSecrets(QByteArrayView text)
                 QCoreApplication::translate("castello::ClearSecrets",
                     "Castle files go to Git. Keep secrets in the key store and name the entry "
                     "here. A "
-                    "secret that was committed must be replaced."),
+                    "secret that was committed must be replaced. In a patch, write "
+                    "$(secret:patch-NAME)."),
                 {}});
             break; // one finding a line says enough
         }

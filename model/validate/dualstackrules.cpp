@@ -99,4 +99,41 @@ void checkDualStack(const Castle &castle, Findings &findings)
     }
 }
 
+void checkIpv6Pool(const Castle &castle, Findings &findings)
+{
+    const auto pool = castle.components.metallb.value_or(MetalLb()).ipv6Pool;
+    if (!pool) {
+        return;
+    }
+    const QStringList path {u"components"_s, u"metallb"_s, u"pool"_s};
+    const auto network = std::ranges::find_if(castle.networks, [&pool](const Network &it) {
+        return it.ipv6 && it.ipv6->contains(pool->first()) && it.ipv6->contains(pool->last());
+    });
+    if (!castle.cluster.dualStack) {
+        findings.error("ipv6-missing",
+            path,
+            Text::tr("Services get IPv6 addresses only with cluster.dualStack: true"));
+    }
+    if (network == castle.networks.end()) {
+        findings.error("pool-outside",
+            path,
+            Text::tr("The pool %1 is in none of the networks").arg(pool->toString()));
+        return;
+    }
+    QList<std::optional<IpAddress>> used {network->ipv6Gateway};
+    for (const Machine &machine : machinesOf(castle)) {
+        std::ranges::transform(
+            machine.interfaces, std::back_inserter(used), &MachineInterface::ipv6);
+    }
+    const auto taken = std::ranges::find_if(
+        used, [&pool](const auto &address) { return address && pool->contains(*address); });
+    if (taken != used.end()) {
+        findings.error("address-duplicate",
+            path,
+            Text::tr(
+                "The pool contains %1, which a machine or the gateway uses; choose another range")
+                .arg((*taken)->toString()));
+    }
+}
+
 } // namespace castello

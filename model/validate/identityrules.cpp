@@ -24,7 +24,8 @@ constexpr qsizetype kLongestOrdinal = 4; ///< `-500`
 /// `ssh://git@host/path` for what git also accepts as `git@host:path`; empty for anything else.
 QString sshFormOf(const QString &remote)
 {
-    static const QRegularExpression form(uR"(\A([\w.-]+@[\w.-]+):(?!//)/?(\S+)\z)"_s);
+    static const QRegularExpression form(
+        uR"(\A(?|([\w.-]+@[\w.-]+)|ssh://([\w.@-]+)):(?!//)/?(\S+)\z)"_s);
     const QRegularExpressionMatch match = form.match(remote);
     return match.hasMatch() ? u"ssh://%1/%2"_s.arg(match.captured(1), match.captured(2))
                             : QString();
@@ -85,7 +86,7 @@ void checkRemote(const QString &key, const GitRepository &repository, Findings &
                      "secret set NAME”; credentials names it."));
         return;
     }
-    if (form.match(repository.remote).hasMatch()) {
+    if (form.match(repository.remote).hasMatch() && url.isValid()) {
         if (repository.remote.contains(kExampleGitHost)) {
             findings.warning("git-remote-example",
                 {u"gitops"_s, key, u"remote"_s},

@@ -6,6 +6,7 @@
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 #include "model/versions/talosrelease.h"
+#include "model/yaml/yamlpath.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -191,6 +192,13 @@ void checkDataDisks(const Castle &castle, Findings &findings)
     for (const Group &group : castle.groups) {
         for (const auto &[name, size] : group.dataDisks.asKeyValueRange()) {
             const QStringList path {u"groups"_s, group.key, u"dataDisks"_s, name};
+            if (castle.components.longhorn && name == u"longhorn"
+                && group.diskOptions.value(name).format == DiskFormat::None) {
+                findings.error("data-disk-format",
+                    path,
+                    Text::tr("Longhorn needs a file system on this disk; remove “format: none”, or "
+                             "give the raw disk another name"));
+            }
             if (!form.match(name).hasMatch()) {
                 findings.error("data-disk-name",
                     path,
@@ -220,7 +228,18 @@ void checkDiskEncryption(const Castle &castle, Findings &findings)
     if (source.isEmpty()) {
         return;
     }
-    if (source != kKeyOfMachine && !server.match(source).hasMatch()) {
+    for (const Group &group : castle.groups) {
+        if (source == kKeyOfTpm && !group.hasSecureBoot) {
+            findings.error("disk-encryption",
+                path,
+                Text::tr("The machines of “%1” have no TPM; set secureBoot: true for the group")
+                    .arg(group.key),
+                {},
+                DocumentChange {Text::tr("Turn on Secure Boot for %1").arg(group.key),
+                    {{joinYamlPath({u"groups"_s, group.key, u"secureBoot"_s}), u"true"_s}}});
+        }
+    }
+    if (source != kKeyOfMachine && source != kKeyOfTpm && !server.match(source).hasMatch()) {
         findings.error("disk-encryption",
             path,
             Text::tr("“%1” gives no keys for disks").arg(source),

@@ -1,8 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
+#include "model/castle/secretreferences.h"
 #include "model/generate/talos/machineconfig.h"
 #include "model/generate/talos/talospatch.h"
+#include "model/validate/clearsecrets.h"
+#include "model/validate/patchsecrets.h"
+#include "model/validate/placedpatches.h"
 #include "model/validate/rules.h"
 #include "model/yaml/yamlpath.h"
 
@@ -85,22 +89,6 @@ constexpr auto kReplacements = std::to_array<Replacement>({
     {u"cluster.proxy", u"KubeProxyConfig"},
     {u"cluster.scheduler", u"KubeSchedulerConfig"},
 });
-
-struct PlacedPatch
-{
-    TalosPatch patch;
-    QStringList list; ///< its path in the castle
-    qsizetype index = 0;
-};
-
-QList<PlacedPatch> placed(const QList<TalosPatch> &patches, const QStringList &owner)
-{
-    QList<PlacedPatch> all;
-    for (const TalosPatch &patch : patches) {
-        all.append({patch, owner + QStringList {u"patches"_s}, all.size()});
-    }
-    return all;
-}
 
 /// A config with the kinds that a machine of the group gets. Made without its machines: the castle
 /// may be wrong elsewhere.
@@ -185,6 +173,53 @@ void checkLonghornMount(const PlacedPatch &at, Findings &findings)
     }
 }
 
+/// By the name of a key or a variable. What findClearSecrets recognises is an error already.
+bool hasPlaintextSecret(const YamlValue &value)
+{
+    static const QRegularExpression variable(
+        uR"((?:(?:AUTH|API|SETUP|ACCESS|PRIVATE)_?KEY|TOKEN|SECRET|PASSWORD) *= *["']?[^\s$"'])"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const auto isUnreported
+        = [](const QString &text) { return findClearSecrets(text.toUtf8()).isEmpty(); };
+    const auto holdsSecret = [&](const YamlValue::Entry &entry) {
+        const QString &text = entry.value.text();
+        return hasPlaintextSecret(entry.value)
+            || (entry.value.kind() == YamlValue::Kind::String && !text.isEmpty()
+                && !text.contains(u"$(secret:") && isSecretKey(entry.key, value, {})
+                && isUnreported(entry.key + u": "_s + text));
+    };
+    return (value.text().contains(variable) && isUnreported(value.text()))
+        || std::ranges::any_of(value.items(), hasPlaintextSecret)
+        || std::ranges::any_of(value.entries(), holdsSecret);
+}
+
+void checkPatchSecrets(const PlacedPatch &at, Findings &findings)
+{
+    const QString remedy = Text::tr("Store the value with “castello secret set patch-NAME”, and "
+                                    "write $(secret:patch-NAME) in the patch.");
+    if (!std::ranges::all_of(referencedEntries(at.patch), isPatchEntry)) {
+        findings.error("patch-reference",
+            at.path(),
+            Text::tr("A patch can only refer to key store entries whose names start with “patch-”"),
+            remedy);
+    }
+    if (std::ranges::any_of(at.patch.documents, hasPlaintextSecret)) {
+        findings.warning("patch-secret",
+            at.path(),
+            Text::tr("This patch seems to contain a secret in plaintext"),
+            remedy);
+    }
+}
+
+bool setsProxy(const YamlValue &document)
+{
+    return std::ranges::any_of(
+        std::array {u"https_proxy", u"HTTPS_PROXY", u"http_proxy", u"HTTP_PROXY"},
+        [&document](QStringView name) {
+            return document.find(u"machine", u"env", name) || document.find(u"variables", name);
+        });
+}
+
 /// All patches of one machine, in their order.
 void checkPatchesOf(
     const Castle &castle, const Group &group, const QList<PlacedPatch> &patches, Findings &findings)
@@ -199,6 +234,14 @@ void checkPatchesOf(
     }
     for (const PlacedPatch &at : patches) {
         checkOldFields(at, config, findings);
+        checkPatchSecrets(at, findings);
+        if (castle.cluster.proxy.isEmpty() && castle.gitops.workloads
+            && std::ranges::any_of(at.patch.documents, setsProxy)) {
+            findings.warning("proxy-bypassed",
+                at.path(),
+                Text::tr(
+                    "This proxy reaches the machines, but not Flux; set cluster.proxy instead"));
+        }
         if (castle.components.longhorn) {
             checkLonghornMount(at, findings);
         }

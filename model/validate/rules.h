@@ -62,6 +62,7 @@ void checkLoadBalancerPool(const Castle &castle, Findings &findings);
 
 void checkNetworkIpv6(const Castle &castle, Findings &findings);
 void checkDualStack(const Castle &castle, Findings &findings);
+void checkIpv6Pool(const Castle &castle, Findings &findings);
 
 // foreignaddressrules.cpp
 void checkForeignAddresses(const Castle &castle, Findings &findings);
@@ -85,6 +86,14 @@ void checkRegistryMirrors(const Castle &castle, Findings &findings);
 
 // patchrules.cpp
 void checkPatches(const Castle &castle, Findings &findings);
+
+// extensionrules.cpp
+void checkExtensions(const Castle &castle, Findings &findings);
+
+// routingrules.cpp
+void checkDefaultRoutes(const Castle &castle, Findings &findings);
+void checkProxy(const Castle &castle, Findings &findings);
+void checkStorageNetwork(const Castle &castle, Findings &findings);
 
 // sourcerules.cpp
 void checkSources(const Castle &castle, Findings &findings);

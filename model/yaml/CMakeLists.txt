@@ -3,6 +3,7 @@
 target_sources(castello_model PRIVATE
     libyamlevents.cpp
     sourcetext.cpp
+    syntaxerrors.cpp
     yamlemitter.cpp
     yamljson.cpp
     yamlpath.cpp

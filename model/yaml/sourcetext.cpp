@@ -4,6 +4,8 @@
 
 #include "model/base/text.h"
 
+#include <QStringDecoder>
+
 #include <algorithm>
 
 namespace castello {
@@ -88,6 +90,15 @@ TextPosition SourceText::positionAt(qsizetype offset) const
     const QByteArrayView since = m_bytes.sliced(m_counted.offset, offset - m_counted.offset);
     m_counted = {offset, m_counted.column + int(std::ranges::count_if(since, startsCharacter))};
     return {int(next - m_lineStarts.cbegin()), m_counted.column};
+}
+
+QByteArray withUtf16Converted(const QByteArray &bytes)
+{
+    if (bytes.size() % 2 != 0 || !(bytes.startsWith("\xFF\xFE") || bytes.startsWith("\xFE\xFF"))) {
+        return bytes;
+    }
+    const QString text = QStringDecoder(QStringDecoder::Utf16)(bytes);
+    return text.isValidUtf16() ? text.toUtf8() : bytes;
 }
 
 } // namespace castello

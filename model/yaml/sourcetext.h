@@ -47,4 +47,8 @@ private:
     mutable Counted m_counted;
 };
 
+/// Converts a text that starts with the byte order mark of UTF-16, as Windows PowerShell writes it.
+/// Any other text, and a damaged one, is returned unchanged.
+[[nodiscard]] QByteArray withUtf16Converted(const QByteArray &bytes);
+
 } // namespace castello

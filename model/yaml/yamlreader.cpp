@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/yaml/libyamlevents.h"
 #include "model/yaml/sourcetext.h"
+#include "model/yaml/syntaxerrors.h"
 #include "model/yaml/yamlschema.h"
 
 #include <QHash>
@@ -24,6 +25,7 @@ namespace castello {
 namespace {
 
 constexpr qsizetype kMaximumBytes = 16 * 1024 * 1024;
+constexpr qsizetype kMaximumAliasedLength = 4 << 20;
 constexpr int kMaximumDepth = 100;
 constexpr qsizetype kMaximumValues = 1'000'000;
 
@@ -33,6 +35,7 @@ struct Weighed
     YamlValue value;
     qsizetype count = 1; ///< values in it, itself included
     int height = 1; ///< levels in it
+    qsizetype length = value.text().size(); ///< of all its keys and scalars
 };
 
 /// A sequence or mapping that is being read.
@@ -90,6 +93,7 @@ private:
     void openFrame(YamlValue empty, const YAML::Mark &mark, YAML::anchor_t anchor);
     void closeFrame();
     void takeKey(const QString &key, TextPosition position);
+    void countAlias(const Weighed &target, TextPosition position);
     /// Puts a finished value where it belongs.
     void place(Weighed item, YAML::anchor_t anchor);
     [[noreturn]] static void refuse(TextPosition position, QString message)
@@ -104,6 +108,7 @@ private:
     QList<YamlValue> m_documents;
     int m_documentStart = -1; ///< of the last one
     qsizetype m_count = 0;
+    qsizetype m_aliasedLength = 0;
 };
 
 /// Before a comma or a closing bracket between values yaml-cpp finds empty documents without end.
@@ -131,6 +136,15 @@ void Builder::OnNull(const YAML::Mark &mark, YAML::anchor_t anchor)
     place(std::move(item), anchor);
 }
 
+void Builder::countAlias(const Weighed &target, TextPosition position)
+{
+    m_aliasedLength += target.length;
+    if (m_aliasedLength > kMaximumAliasedLength) {
+        refuse(
+            position, Text::tr("The aliases expand to more than 4 MiB of text; use fewer aliases"));
+    }
+}
+
 void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
 {
     const TextPosition position = positionOf(mark);
@@ -139,6 +153,7 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
         if (m_dialect != YamlDialect::OfOthers || it == m_anchors.cend() || !it->value.isScalar()) {
             refuse(position, Text::tr("An alias cannot be a key; write the key itself"));
         }
+        countAlias(*it, position);
         takeKey(it->value.text(), position);
         return;
     }
@@ -146,6 +161,7 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
         refuse(position,
             Text::tr("This alias stands inside the value it refers to; write the value out"));
     }
+    countAlias(*it, position);
     Weighed item = *it;
     item.value.setPosition(position);
     place(std::move(item), 0);
@@ -279,6 +295,7 @@ void Builder::place(Weighed item, YAML::anchor_t anchor)
     }
     Frame &frame = m_frames.back();
     frame.result.count += item.count;
+    frame.result.length += item.length + frame.key.size();
     frame.result.height = std::max(frame.result.height, item.height + 1);
     if (frame.result.value.isSequence()) {
         frame.result.value.append(std::move(item.value));
@@ -287,53 +304,6 @@ void Builder::place(Weighed item, YAML::anchor_t anchor)
             {std::move(frame.key), std::move(item.value), frame.keyPosition});
         frame.hasKey = false;
     }
-}
-
-/// Tabs as indentation are the commonest mistake, and libyaml's message does not always name it.
-bool isIndentedByTab(const SourceText &source, qsizetype offset)
-{
-    const QByteArrayView before
-        = source.bytes().first(std::clamp(offset, qsizetype(0), source.bytes().size()));
-    const QByteArrayView line = source.from(before.lastIndexOf('\n') + 1);
-    const auto end = std::ranges::find_if(line, [](char c) { return c != ' ' && c != '\t'; });
-    return std::find(line.begin(), end, '\t') != end;
-}
-
-bool isUnclosedQuote(const LibyamlProblem &problem)
-{
-    return problem.context.endsWith(u"quoted scalar")
-        && problem.text.startsWith(u"found unexpected");
-}
-
-YamlError explain(const SourceText &source, const LibyamlProblem &problem)
-{
-    const qsizetype offset = problem.offset;
-    if (isUnclosedQuote(problem)) {
-        return {source.positionAt(problem.contextOffset),
-            Text::tr("This quote is never closed; end the text with another")};
-    }
-    if (problem.text.startsWith(u"did not find expected ',' or")) {
-        const TextPosition end = source.positionAt(offset);
-        return {source.positionAt(problem.contextOffset),
-            Text::tr("A comma or the closing “%1” of this bracket is missing before line %2, "
-                     "column %3")
-                .arg(problem.text.chopped(1).back())
-                .arg(end.line)
-                .arg(end.column)};
-    }
-    if (source.from(offset).startsWith("```")) {
-        return {source.positionAt(offset),
-            Text::tr(
-                "This line is Markdown's fence around code; remove it, and the one at the end")};
-    }
-    if (const qsizetype space = source.bytes().indexOf(":\u00A0"); space >= 0 && space < offset) {
-        return {source.positionAt(space + 1),
-            Text::tr("This is a no-break space, as web pages have them; YAML wants a plain one")};
-    }
-    return {source.positionAt(offset),
-        isIndentedByTab(source, offset)
-            ? Text::tr("This line is indented by a tab; YAML wants spaces")
-            : Text::tr("This is not valid YAML: %1").arg(problem.text)};
 }
 
 /// Reads as earlier releases did. Returns nothing if yaml-cpp refuses the text, too.
@@ -378,11 +348,11 @@ std::expected<QList<YamlValue>, YamlError> readYamlDocuments(
     // yaml-cpp would take the rest of the file for the text of an unclosed quote.
     if (tolerated != nullptr && !isUnclosedQuote(*problem)) {
         if (auto documents = readWithYamlCpp(source, dialect)) {
-            *tolerated = explain(source, *problem);
+            *tolerated = explainSyntaxError(source, *problem);
             return *std::move(documents);
         }
     }
-    return std::unexpected(explain(source, *problem));
+    return std::unexpected(explainSyntaxError(source, *problem));
 }
 
 std::expected<YamlValue, YamlError> readYaml(

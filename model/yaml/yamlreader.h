@@ -29,7 +29,7 @@ enum class YamlDialect {
 /// Reads every document of a UTF-8 text (a byte order mark is accepted), strictly: duplicate keys,
 /// keys that are no strings, unknown tags and `<<` are errors; aliases are resolved; plain scalars
 /// are typed by YAML 1.2's core schema (so `yes` is a string). Texts over 16 MiB, nesting over 100
-/// levels and aliases that unfold to over a million values are refused. Never throws.
+/// levels and aliases that unfold to over a million values or 4 MiB are refused. Never throws.
 /// Source of the types: YAML 1.2.2, section 10.3.2.
 ///
 /// libyaml decides what is valid, because Talos, Kubernetes and Flux read with a port of it.

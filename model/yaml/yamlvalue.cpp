@@ -42,7 +42,7 @@ YamlValue YamlValue::mapping(std::initializer_list<std::pair<QString, YamlValue>
     YamlValue value;
     value.m_kind = Kind::Mapping;
     for (const auto &[key, child] : entries) {
-        value.m_entries.append({key, child, {}});
+        value.appendEntry({key, child, {}});
     }
     return value;
 }
@@ -60,10 +60,30 @@ bool YamlValue::toBool() const
     return m_kind == Kind::Boolean && m_text.startsWith(u't', Qt::CaseInsensitive);
 }
 
+qsizetype YamlValue::indexOf(QStringView key) const
+{
+    if (!m_index.isEmpty()) {
+        return m_index.value(key.toString(), -1);
+    }
+    const auto it = std::ranges::find(m_entries, key, &Entry::key);
+    return it == m_entries.end() ? -1 : it - m_entries.begin();
+}
+
+void YamlValue::extendIndex()
+{
+    constexpr qsizetype kSmallestIndexed = 64;
+    if (m_entries.size() < kSmallestIndexed) {
+        return;
+    }
+    for (qsizetype i = m_index.size(); i < m_entries.size(); ++i) {
+        m_index.insert(m_entries.at(i).key, i);
+    }
+}
+
 const YamlValue *YamlValue::find(QStringView key) const
 {
-    const auto it = std::ranges::find(m_entries, key, &Entry::key);
-    return it == m_entries.end() ? nullptr : &it->value;
+    const qsizetype index = indexOf(key);
+    return index < 0 ? nullptr : &m_entries.at(index).value;
 }
 
 void YamlValue::append(YamlValue item)
@@ -74,12 +94,10 @@ void YamlValue::append(YamlValue item)
 
 void YamlValue::insert(const QString &key, YamlValue value)
 {
-    m_kind = Kind::Mapping;
-    const auto it = std::ranges::find(m_entries, key, &Entry::key);
-    if (it != m_entries.end()) {
-        it->value = std::move(value);
+    if (const qsizetype index = indexOf(key); index >= 0) {
+        m_entries[index].value = std::move(value);
     } else {
-        m_entries.append({key, std::move(value), {}});
+        appendEntry({key, std::move(value), {}});
     }
 }
 
@@ -87,11 +105,16 @@ void YamlValue::appendEntry(Entry entry)
 {
     m_kind = Kind::Mapping;
     m_entries.append(std::move(entry));
+    extendIndex();
 }
 
 void YamlValue::remove(QStringView key)
 {
-    m_entries.removeIf([key](const Entry &entry) { return entry.key == key; });
+    if (const qsizetype index = indexOf(key); index >= 0) {
+        m_entries.removeAt(index);
+        m_index.clear();
+        extendIndex();
+    }
 }
 
 bool operator==(const YamlValue &a, const YamlValue &b)

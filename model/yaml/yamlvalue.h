@@ -4,6 +4,7 @@
 
 #include "model/base/diagnostic.h"
 
+#include <QHash>
 #include <QList>
 #include <QString>
 
@@ -72,10 +73,15 @@ public:
     friend bool operator==(const YamlValue &a, const YamlValue &b);
 
 private:
+    [[nodiscard]] qsizetype indexOf(QStringView key) const;
+    /// Adds the entries that the index lacks.
+    void extendIndex();
+
     Kind m_kind = Kind::Null;
     QString m_text;
     QList<YamlValue> m_items;
     QList<Entry> m_entries;
+    QHash<QString, qsizetype> m_index; ///< of m_entries; empty in a small mapping
     TextPosition m_position;
 };
 

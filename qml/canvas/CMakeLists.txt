@@ -56,4 +56,5 @@ target_include_directories(castello_canvas PRIVATE gestures models painting)
 target_link_libraries(castello_canvas PUBLIC castello_diagram castello_themeplugin Qt6::Quick)
 set(samples ${CMAKE_SOURCE_DIR}/resources/samples)
 qt_add_resources(castello_canvas examples PREFIX /examples BASE ${samples}
-    FILES ${samples}/blog.castle.yaml ${samples}/homelab.castle.yaml ${samples}/hybrid.castle.yaml ${samples}/single.castle.yaml)
+    FILES ${samples}/blog.castle.yaml ${samples}/homelab.castle.yaml ${samples}/hybrid.castle.yaml
+        ${samples}/media.castle.yaml ${samples}/single.castle.yaml)

@@ -45,6 +45,43 @@ void LiveState::publish(ClusterSnapshot seen)
     }
 }
 
+void LiveState::requestMigration(const Machine &machine)
+{
+    const ObservedVm *vm = vmOf(machine.id);
+    if (!m_deployed || vm == nullptr) {
+        return;
+    }
+    const QUuid castle = castleIdOrRehearsalId(m_deployed->castle);
+    for (Group &group : m_deployed->castle.groups) {
+        if (machineId(castle, group.id, machine.ordinal) == machine.id
+            && hostOf(group, machine.ordinal) != vm->host) {
+            group.overrides[machine.ordinal].host = vm->host;
+        }
+    }
+    outdatePlan();
+    Q_EMIT worldChanged();
+}
+
+QList<MachineId> LiveState::migrations(const Castle &castle) const
+{
+    QList<MachineId> moved;
+    if (!m_deployed || m_deployed->castle.replica || m_deployed->castle.groups == castle.groups) {
+        return moved;
+    }
+    QMap<MachineId, HostRef> before;
+    for (const Machine &machine : machinesOf(m_deployed->castle)) {
+        before.insert(machine.id, machine.host);
+    }
+    for (const Machine &machine : machinesOf(castle)) {
+        const ObservedVm *vm = vmOf(machine.id);
+        if (vm != nullptr && vm->host != machine.host
+            && before.value(machine.id, machine.host) != machine.host) {
+            moved.append(machine.id);
+        }
+    }
+    return moved;
+}
+
 void LiveState::setDeployed(const Castle &castle)
 {
     if (!m_seen.world || m_seen.world->ownership.ours.isEmpty()) {

@@ -58,6 +58,11 @@ public:
     /// forgotten when the world has no machine of the castle.
     void setDeployed(const Castle &castle);
     [[nodiscard]] const std::optional<DeployedCastle> &deployed() const { return m_deployed; }
+    /// Makes it a pending edit that the machine's VM is not on its host in the castle.
+    void requestMigration(const Machine &machine);
+    /// The machines whose host the user has changed since, and whose VMs are not there yet. A VM
+    /// that was moved outside Castello is not among them.
+    [[nodiscard]] QList<MachineId> migrations(const Castle &castle) const;
     /// A new plan, and the castle that it is for; nothing = there is none.
     void setPlan(std::optional<Plan> plan, const Castle &castle = {});
     /// Nothing = another attempt is made.

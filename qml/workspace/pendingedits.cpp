@@ -74,7 +74,7 @@ void addItemEdits(const Castle &before, const Castle &after, Edits &edits)
     }
 }
 
-/// A deploy neither moves nor renames a machine.
+/// Apart from a migration. A deploy does not rename a machine.
 bool needsChange(const Castle &before, Machine was, const Castle &after, const Machine &machine)
 {
     const Group *oldGroup = before.findGroup(was.groupKey);
@@ -83,7 +83,9 @@ bool needsChange(const Castle &before, Machine was, const Castle &after, const M
     was.name = machine.name;
     was.groupKey = machine.groupKey;
     was.preferredId = machine.preferredId;
-    return was != machine || oldGroup->labels != group->labels || oldGroup->taints != group->taints;
+    return was != machine || oldGroup->labels != group->labels || oldGroup->taints != group->taints
+        || oldGroup->extensions != group->extensions || oldGroup->kernelArgs != group->kernelArgs
+        || oldGroup->kernelModules != group->kernelModules;
 }
 
 void addMachineEdits(const Castle &before, const Castle &after, const LiveState &live, Edits &edits)
@@ -95,6 +97,7 @@ void addMachineEdits(const Castle &before, const Castle &after, const LiveState 
     const auto isOther = [](const QString &running, const QString &wanted) {
         return !running.isEmpty() && running != wanted;
     };
+    const QList<MachineId> migrations = live.migrations(after);
     QMap<MachineId, ObservedVm> unwanted = live.world()->ownership.ours;
     for (const Machine &machine : machinesOf(after)) {
         const ObservedMachine seen = live.world()->world.machines.value(machine.id);
@@ -102,6 +105,10 @@ void addMachineEdits(const Castle &before, const Castle &after, const LiveState 
             if (!live.troubleOf(machinePath(machine))) { // else its host may only be away
                 edits[machinePath(machine)] = {ItemState::Planned, machine.name};
             }
+        } else if (migrations.contains(machine.id)) {
+            edits[machinePath(machine)] = {ItemState::Changing,
+                machine.name,
+                u"%1 → %2"_s.arg(live.vmOf(machine.id)->host.host, machine.host.host)};
         } else if (isOther(seen.talosVersion, after.versions.talos)
             || isOther(seen.kubernetesVersion, after.versions.kubernetes)
             || (old.contains(machine.id)

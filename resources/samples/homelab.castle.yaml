@@ -24,6 +24,7 @@ versions:
 cluster:
   endpoint: {vip: 192.168.1.150}
   cni: flannel
+  zoneLabels: true
 
 networks:
   lan:

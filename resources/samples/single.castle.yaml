@@ -20,6 +20,7 @@ versions:
 cluster:
   endpoint: {address: 192.168.1.151}
   cni: flannel
+  zoneLabels: true
 
 networks:
   lan:

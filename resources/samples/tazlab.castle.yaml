@@ -18,6 +18,7 @@ versions: # a lock: nothing changes at rebirth because the application was updat
 
 cluster:
   endpoint: {vip: 192.168.1.150}
+  zoneLabels: true
   cni: flannel
 
 networks:

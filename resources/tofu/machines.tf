@@ -23,6 +23,7 @@ locals {
     for key, group in var.groups : {
       for n in range(1, group.count + 1) : "${key}-${n}" => {
         n     = n
+        key   = key
         group = group
         own   = lookup(group.machines, "${key}-${n}", null)
         found = lookup(var.found, "${key}-${n}", null)
@@ -46,19 +47,26 @@ locals {
       uuid        = it.uuid
       server      = local.hosts[key][0]
       host        = local.hosts[key][1]
-      vmid        = coalesce(try(it.found.vmid, null), split("-", it.group.vmids)[0] + it.n - 1)
+      vmid        = try(coalesce(it.found.vmid), split("-", it.group.vmids)[0] + it.n - 1, null)
       cores       = coalesce(try(it.own.cores, null), it.group.cores)
       cpu_type    = coalesce(try(it.found.cpu_type, null), it.group.cpu_type)
       memory      = local.mebibytes[coalesce(try(it.own.memory, null), it.group.memory)]
       system_disk = local.mebibytes[coalesce(try(it.own.system_disk, null), it.group.system_disk)]
+      storage     = coalesce(it.group.storage, var.proxmox[local.hosts[key][0]].storage.disks)
+      pci_devices = try(coalesce(it.own.pci_devices), it.group.pci_devices)
+      usb_devices = try(coalesce(it.own.usb_devices), it.group.usb_devices)
+      schematic   = lookup(local.group_schematics, it.key, local.schematic)
+      signed      = it.group.secure_boot ? "-secureboot" : ""
       least_sizes = try(it.found.disk_sizes, {})
       patches     = concat(var.cluster.patches, it.group.patches, try(it.own.patches, []))
 
       data_disks = [
         for name, size in it.group.data_disks : {
-          name = name
-          size = local.mebibytes[size]
-          slot = try(it.found.disk_slots[name], it.group.disk_slots[name])
+          name    = name
+          size    = local.mebibytes[size]
+          slot    = try(it.found.disk_slots[name], it.group.disk_slots[name])
+          storage = try(it.group.disk_options[name].storage, null)
+          raw     = try(it.group.disk_options[name].format == "none", false)
         }
       ]
 
@@ -90,4 +98,13 @@ locals {
 
   # Castello made and configured these.
   left_to_castello = [for name, maker in var.taken_over : name if maker == "Castello"]
+}
+
+locals {
+  schematic = filesha256("${path.module}/talos/schematic.yaml")
+
+  group_schematics = {
+    for key, group in var.groups : key => filesha256("${path.module}/talos/schematics/${key}.yaml")
+    if fileexists("${path.module}/talos/schematics/${key}.yaml")
+  }
 }

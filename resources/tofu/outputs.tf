@@ -20,6 +20,7 @@ output "machines" {
   precondition {
     condition = alltrue([
       for group in var.groups : split("-", group.vmids)[0] + group.count - 1 <= reverse(split("-", group.vmids))[0]
+      if group.vmids != null
     ])
     error_message = "A group has more machines than VMIDs: make its range larger."
   }
@@ -28,7 +29,7 @@ output "machines" {
     condition = alltrue([
       for used in [
         flatten([for machine in local.machines : machine.cards[*].address]),
-        [for machine in local.machines : "${machine.server}/${machine.vmid}"],
+        [for machine in local.machines : "${machine.server}/${machine.vmid}" if machine.vmid != null],
       ] : length(distinct(used)) == length(used)
     ])
     error_message = "Two machines would have the same address or VMID: keep the groups' ranges apart."

@@ -10,8 +10,28 @@ locals {
     server   = var.proxmox[@KEY@]
     machines = { for name, machine in local.machines : name => machine if machine.server == @KEY@ }
     clones   = var.proxmox[@KEY@].template != null
-    installs = var.proxmox[@KEY@].template == null && var.proxmox[@KEY@].image == "iso"
-    image    = "${var.castle.name}-talos-${var.versions.talos}-${substr(local.schematic, 0, 12)}"
+  }
+
+  # Only the ISO enrolls the keys for Secure Boot.
+  installs_on_@NAME@ = {
+    for name, machine in local.on_@NAME@.machines :
+    name => !local.on_@NAME@.clones && (local.on_@NAME@.server.image == "iso" || machine.group.secure_boot)
+  }
+
+  images_on_@NAME@ = {
+    for name, machine in local.on_@NAME@.machines : name => {
+      key     = "${machine.host}${machine.schematic == local.schematic ? "" : "/${substr(machine.schematic, 0, 12)}"}${machine.signed}"
+      host    = machine.host
+      content = local.installs_on_@NAME@[name] ? "iso" : "import"
+      ending  = "${machine.signed}.${local.installs_on_@NAME@[name] ? "iso" : "qcow2"}"
+      stem    = "${var.castle.name}-talos-${var.versions.talos}-${substr(machine.schematic, 0, 12)}"
+      folder  = "${trimsuffix(var.sources.image_factory, "/")}/image/${lookup(local.served_schematics, machine.schematic, machine.schematic)}/${var.versions.talos}"
+    }
+  }
+
+  image_volumes_on_@NAME@ = {
+    for name, image in local.images_on_@NAME@ :
+    name => "${local.on_@NAME@.server.storage.images}:${image.content}/${image.stem}${image.ending}"
   }
 }
 
@@ -35,16 +55,16 @@ locals {
 
 resource "proxmox_download_file" "@NAME@" {
   provider = proxmox.@NAME@
-  for_each = toset([
-    for name, machine in local.on_@NAME@.machines : machine.host
+  for_each = {
+    for name, image in local.images_on_@NAME@ : image.key => image...
     if !local.on_@NAME@.clones && !contains(local.left_to_castello, name)
-  ])
+  }
 
-  node_name           = each.key
+  node_name           = each.value[0].host
   datastore_id        = local.on_@NAME@.server.storage.images
-  content_type        = local.on_@NAME@.installs ? "iso" : "import"
-  file_name           = "${local.on_@NAME@.image}.${local.on_@NAME@.installs ? "iso" : "qcow2"}"
-  url                 = "${trimsuffix(var.sources.image_factory, "/")}/image/${local.served_schematic}/${var.versions.talos}/nocloud-amd64.${local.on_@NAME@.installs ? "iso" : "qcow2"}"
+  content_type        = each.value[0].content
+  file_name           = "${each.value[0].stem}${each.value[0].ending}"
+  url                 = "${each.value[0].folder}/nocloud-amd64${each.value[0].ending}"
   overwrite           = false # its name says what is in it
   overwrite_unmanaged = true  # one that an earlier state knew
 }
@@ -74,7 +94,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
   machine       = local.on_@NAME@.clones ? null : "q35"
   bios          = local.on_@NAME@.clones ? null : "ovmf"
   scsi_hardware = local.on_@NAME@.clones ? null : "virtio-scsi-pci"
-  boot_order    = local.on_@NAME@.installs ? ["scsi0", "ide0"] : ["scsi0"]
+  boot_order    = local.installs_on_@NAME@[each.key] ? ["scsi0", "ide0"] : ["scsi0"]
   on_boot       = true
 
   dynamic "clone" {
@@ -82,17 +102,17 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
 
     content {
       full         = !local.on_@NAME@.server.linked_clone
-      datastore_id = local.on_@NAME@.server.linked_clone ? null : local.on_@NAME@.server.storage.disks
+      datastore_id = local.on_@NAME@.server.linked_clone ? null : each.value.storage
       vm_id        = local.templates_on_@NAME@[each.value.host]
     }
   }
 
   dynamic "cdrom" {
-    for_each = local.on_@NAME@.installs ? ["ide0"] : []
+    for_each = local.installs_on_@NAME@[each.key] ? ["ide0"] : []
 
     content {
       interface = cdrom.value
-      file_id   = "${local.on_@NAME@.server.storage.images}:iso/${local.on_@NAME@.image}.iso"
+      file_id   = local.image_volumes_on_@NAME@[each.key]
     }
   }
 
@@ -126,29 +146,57 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
     for_each = local.on_@NAME@.clones ? [] : ["4m"]
 
     content {
-      datastore_id = local.on_@NAME@.server.storage.disks
+      datastore_id = each.value.storage
       type         = efi_disk.value
     }
   }
 
   disk {
     interface    = "scsi0"
-    datastore_id = local.on_@NAME@.server.storage.disks
-    import_from  = local.on_@NAME@.clones || local.on_@NAME@.installs ? null : "${local.on_@NAME@.server.storage.images}:import/${local.on_@NAME@.image}.qcow2"
+    datastore_id = each.value.storage
+    import_from  = local.on_@NAME@.clones || local.installs_on_@NAME@[each.key] ? null : local.image_volumes_on_@NAME@[each.key]
     size         = max(ceil(each.value.system_disk / 1024), lookup(each.value.least_sizes, "scsi0", 0))
     discard      = "on"
     ssd          = true
   }
 
   dynamic "disk" {
-    for_each = { for disk in each.value.data_disks : "scsi${disk.slot}" => disk.size }
+    for_each = { for disk in each.value.data_disks : "scsi${disk.slot}" => disk }
 
     content {
       interface    = disk.key
-      datastore_id = local.on_@NAME@.server.storage.disks
-      size         = max(ceil(disk.value / 1024), lookup(each.value.least_sizes, disk.key, 0))
+      datastore_id = coalesce(disk.value.storage, each.value.storage)
+      size         = max(ceil(disk.value.size / 1024), lookup(each.value.least_sizes, disk.key, 0))
       discard      = "on"
       ssd          = true
+    }
+  }
+
+  dynamic "tpm_state" {
+    for_each = each.value.group.secure_boot ? ["v2.0"] : []
+
+    content {
+      datastore_id = each.value.storage
+      version      = tpm_state.value
+    }
+  }
+
+  dynamic "hostpci" {
+    for_each = each.value.pci_devices
+
+    content {
+      device  = "hostpci${hostpci.key}"
+      mapping = hostpci.value
+      pcie    = !local.on_@NAME@.clones
+      rombar  = true
+    }
+  }
+
+  dynamic "usb" {
+    for_each = each.value.usb_devices
+
+    content {
+      mapping = usb.value
     }
   }
 
@@ -164,7 +212,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
 
   # Where Talos is met before it has its config.
   initialization {
-    datastore_id = local.on_@NAME@.server.storage.disks
+    datastore_id = each.value.storage
     type         = "nocloud"
 
     dynamic "dns" {

@@ -12,9 +12,23 @@ resource "talos_image_factory_schematic" "castle" {
   }
 }
 
-locals {
-  schematic = filesha256("${path.module}/talos/schematic.yaml")
+resource "talos_image_factory_schematic" "group" {
+  for_each = length(talos_image_factory_schematic.castle) > 0 ? local.group_schematics : {}
 
-  # The same, once the factory knows it.
-  served_schematic = try(talos_image_factory_schematic.castle[0].id, local.schematic)
+  schematic = file("${path.module}/talos/schematics/${each.key}.yaml")
+
+  lifecycle {
+    postcondition {
+      condition     = self.id == each.value
+      error_message = "Write talos/schematics/${each.key}.yaml as the Image Factory does: four spaces a level, no comments."
+    }
+  }
+}
+
+locals {
+  # A download looks up its schematic here, so it waits until the factory knows it.
+  served_schematics = merge([
+    for it in concat(talos_image_factory_schematic.castle, values(talos_image_factory_schematic.group)) :
+    { (sha256(it.schematic)) = it.id }
+  ]...)
 }

@@ -10,6 +10,29 @@ ephemeral "sops_file" "registries" {
   source_file = "${path.module}/${each.key}"
 }
 
+ephemeral "sops_file" "patches" {
+  for_each = fileset(path.module, "talos/patch-secrets.sops.yaml")
+
+  source_file = "${path.module}/${each.key}"
+}
+
+locals {
+  patch_secrets = merge([for file in ephemeral.sops_file.patches : yamldecode(nonsensitive(file.raw))]...)
+  patch_files   = { for name in toset(flatten(values(local.machines)[*].patches)) : name => file("${path.module}/${name}") }
+
+  # $(secret:NAME) is replaced inside JSON strings, where no value can change the structure of a patch.
+  patches = {
+    for name, text in local.patch_files : name => !strcontains(text, "$(secret:") ? text : sensitive(join("\n---\n", [
+      for document in split("\n---\n", text) : join("", [
+        for i, part in split("$(secret:", jsonencode(yamldecode("${document}\n"))) : i == 0 ? part : join("", [
+          regex("^\"(.*)\"$", jsonencode(local.patch_secrets[split(")", part)[0]]))[0],
+          regex("^[^)]*\\)(.*)$", part)[0],
+        ])
+      ])
+    ]))
+  }
+}
+
 locals {
   bundle = yamldecode(ephemeral.sops_file.cluster.raw)
   logins = merge([for file in ephemeral.sops_file.registries : yamldecode(nonsensitive(file.raw))]...)

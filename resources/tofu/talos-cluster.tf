@@ -4,8 +4,15 @@ locals {
   delete = { "$patch" = "delete" }
   names  = try(var.rehearsal.names, [])
 
-  factory   = regex("^https?://([^/]+)", var.sources.image_factory)[0]
-  installer = "${local.factory}/nocloud-installer/${local.schematic}:${var.versions.talos}"
+  factory = regex("^https?://([^/]+)", var.sources.image_factory)[0]
+
+  no_proxy = join(",", distinct(compact(flatten([
+    ["localhost", "127.0.0.1", ".svc", ".${var.cluster.dns_domain}", ".${var.cluster.dns_domain}."],
+    [local.endpoint_host, var.cluster.pod_subnet, var.cluster.service_subnet],
+    var.cluster.dual_stack ? [var.cluster.pod_subnet_ipv6, var.cluster.service_subnet_ipv6] : [],
+    [for network in var.networks : [network.cidr, network.ipv6]],
+    var.cluster.no_proxy,
+  ]))))
 
   control_planes_work = var.cluster.workloads_on_control_planes || length(local.control_planes) == length(local.machines)
 
@@ -22,14 +29,28 @@ locals {
       yamlencode({ machine = {
         certSANs = local.names
         sysctls  = var.cluster.sysctls
-        install  = { disk = local.delete, diskSelector = { busPath = "*/virtio*/*:0:0:0" }, image = local.installer }
+        install = {
+          disk         = local.delete
+          diskSelector = { busPath = "*/virtio*/*:0:0:0" }
+          image        = "${local.factory}/nocloud-installer${machine.signed}/${machine.schematic}:${var.versions.talos}"
+        }
         kubelet = { nodeIP = {
           validSubnets = compact(concat(local.subnets[name], [var.cluster.dual_stack ? machine.cards[0].network.ipv6 : ""]))
         } }
-        nodeLabels = merge(machine.group.longhorn ? { "node.longhorn.io/create-default-disk" = "true" } : {}, machine.group.labels)
+        nodeLabels = merge(
+          machine.group.longhorn ? { "node.longhorn.io/create-default-disk" = "true" } : {},
+          var.cluster.zone_labels ? { "topology.kubernetes.io/zone" = machine.host } : {},
+          machine.group.labels,
+        )
       } }),
-      length(var.cluster.kernel_modules) == 0 ? "" : yamlencode({ machine = {
-        kernel = { modules = [for name in distinct(var.cluster.kernel_modules) : { name = name }] }
+      var.cluster.proxy == null ? "" : yamlencode({ machine = {
+        env = { http_proxy = var.cluster.proxy, https_proxy = var.cluster.proxy, no_proxy = local.no_proxy }
+      } }),
+      var.cluster.pod_traffic_network == null ? "" : yamlencode({ machine = { nodeAnnotations = {
+        for card in machine.cards : "flannel.alpha.coreos.com/node-public-ip" => card.address if card.key == var.cluster.pod_traffic_network
+      } } }),
+      length(concat(var.cluster.kernel_modules, machine.group.kernel_modules)) == 0 ? "" : yamlencode({ machine = {
+        kernel = { modules = [for name in distinct(concat(var.cluster.kernel_modules, machine.group.kernel_modules)) : { name = name }] }
       } }),
       !machine.group.longhorn ? "" : yamlencode({ machine = { kubelet = { extraMounts = [{
         source      = "/var/mnt/longhorn"

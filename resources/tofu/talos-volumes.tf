@@ -7,7 +7,8 @@ locals {
     keys = [{
       slot   = 0
       nodeID = var.cluster.disk_encryption == "nodeID" ? {} : null
-      kms    = var.cluster.disk_encryption == "nodeID" ? null : { endpoint = var.cluster.disk_encryption }
+      tpm    = var.cluster.disk_encryption == "tpm" ? { checkSecurebootStatusOnEnroll = true } : null
+      kms    = contains(["nodeID", "tpm"], var.cluster.disk_encryption) ? null : { endpoint = var.cluster.disk_encryption }
     }]
   }
 
@@ -42,7 +43,7 @@ locals {
           }
           filesystem = { type = "xfs" }
           encryption = local.encryption
-        })
+        }) if !disk.raw
       ],
       [
         local.minor < 12 || !machine.group.longhorn || contains(keys(machine.group.data_disks), "longhorn") ? "" :

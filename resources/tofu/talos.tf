@@ -22,7 +22,7 @@ ephemeral "talos_machine_configuration" "machine" {
     local.network_patches[each.key],
     local.registry_patches,
     local.volume_patches[each.key],
-    [for name in each.value.patches : file("${path.module}/${name}")],
+    [for name in each.value.patches : local.patches[name]],
   ]))
 }
 

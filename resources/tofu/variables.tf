@@ -38,7 +38,11 @@ variable "cluster" {
     sysctls                     = optional(map(string), {})
     kernel_modules              = optional(list(string), [])
     registry_mirrors            = optional(map(string), {})
-    disk_encryption             = optional(string) # nodeID, or the URL of a KMS
+    disk_encryption             = optional(string) # nodeID, tpm, or the URL of a KMS
+    zone_labels                 = optional(bool, false)
+    proxy                       = optional(string)
+    no_proxy                    = optional(list(string), [])
+    pod_traffic_network         = optional(string) # Longhorn's network
     patches                     = optional(list(string), [])
   })
 }
@@ -90,7 +94,7 @@ variable "groups" {
     hosts       = list(string)              # SERVER/NODE, taken in turn
     addresses   = map(string)               # network → FIRST-LAST
     cards       = optional(map(number), {}) # network → what its MAC address is made of; 0 is the first card
-    vmids       = string                    # FIRST-LAST
+    vmids       = optional(string)          # FIRST-LAST; else any free ones
     cores       = number
     cpu_type    = optional(string, "x86-64-v2-AES")
     memory      = string # 512MiB, 8GiB, 1TiB
@@ -101,6 +105,14 @@ variable "groups" {
     labels      = optional(map(string), {})
     taints      = optional(map(string), {})
     patches     = optional(list(string), [])
+
+    storage        = optional(string) # else the server's
+    disk_options   = optional(map(object({ storage = optional(string), format = optional(string) })), {})
+    pci_devices    = optional(list(string), []) # resource mappings
+    usb_devices    = optional(list(string), [])
+    kernel_modules = optional(list(string), [])
+    secure_boot    = optional(bool, false)
+
     machines = optional(map(object({ # what NAME-2 has differently
       absent      = optional(bool, false)
       hostname    = optional(string)
@@ -108,6 +120,8 @@ variable "groups" {
       cores       = optional(number)
       memory      = optional(string)
       system_disk = optional(string)
+      pci_devices = optional(list(string))
+      usb_devices = optional(list(string))
       patches     = optional(list(string), [])
     })), {})
   }))

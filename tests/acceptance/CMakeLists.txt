@@ -30,6 +30,8 @@ castello_add_acceptance_test(tst_doctorcommand)
 castello_add_acceptance_test(tst_upgrading)
 castello_add_acceptance_test(tst_risingwithdata)
 castello_add_acceptance_test(tst_untrustedcastle)
+castello_add_acceptance_test(tst_fieldcases)
+castello_add_acceptance_test(tst_hardwarecommands)
 
 # Thirty kills at seeded moments; ./dev soak does one after every event.
 castello_add_test_command(tst_killanywhere FULL DEPENDS castello PROPERTIES LABELS acceptance TIMEOUT 1200 COST 60

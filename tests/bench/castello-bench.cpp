@@ -152,6 +152,46 @@ void benchYaml()
     print(u"yaml-emit-against-read"_s, emit / read, u"ratio"_s, 1);
 }
 
+/// Opening a castle validates it.
+void benchLimits()
+{
+    const QByteArray chart = sampleText()
+        + "\ncharts:\n  big:\n    repository: https://a.test\n    version: 1.0.0\n    values:\n";
+    const auto timeOf = [](const QByteArray &text, bool isValid) {
+        return milliseconds([&] {
+            if (hasErrors(CastleDocument::fromText(text).diagnostics()) == isValid) {
+                qFatal("the castle of the benchmark is wrong");
+            }
+        });
+    };
+    const auto withKeys = [&chart](int count) {
+        QByteArray text = chart;
+        for (int i = 0; i < count; ++i) {
+            text += "      key" + QByteArray::number(i) + ": value\n";
+        }
+        return text;
+    };
+    print(u"validate-30000-keys-against-3000"_s,
+        timeOf(withKeys(30'000), true) / timeOf(withKeys(3'000), true),
+        u"ratio"_s,
+        12);
+
+    // Each level has ten aliases of the level before it.
+    const auto withAliases = [&chart](int length, int levels) {
+        QByteArray text = chart + "      a0: &a0 " + QByteArray(length, 'x') + '\n';
+        for (int i = 1; i <= levels; ++i) {
+            text += u"      a%1: &a%1 [%2]\n"_s.arg(i)
+                        .arg(u"*a%1,"_s.arg(i - 1).repeated(10))
+                        .toUtf8();
+        }
+        return text;
+    };
+    print(u"refuse-200MB-of-aliases-against-too-many-values"_s,
+        timeOf(withAliases(2000, 5), false) / timeOf(withAliases(1, 12), false),
+        u"ratio"_s,
+        1.5);
+}
+
 struct Bench
 {
     QString name;
@@ -166,6 +206,7 @@ int main(int argc, char **argv)
     const QList<Bench> benches {{u"plan"_s, benchPlan},
         {u"document"_s, benchDocument},
         {u"castle"_s, benchCastle},
+        {u"limits"_s, benchLimits},
         {u"yaml"_s, benchYaml}};
     const QString wanted = application.arguments().value(1);
     bool wasFound = false;
@@ -176,7 +217,7 @@ int main(int argc, char **argv)
         }
     }
     if (!wasFound) {
-        std::fputs("castello-bench: there are plan, document, castle and yaml\n", stderr);
+        std::fputs("castello-bench: there are plan, document, castle, limits and yaml\n", stderr);
     }
     return wasFound ? 0 : 1;
 }

@@ -3,6 +3,7 @@
 #include "app/panels/inspector/fieldrow.h"
 
 #include "app/panels/inspector/fields/fieldeditor.h"
+#include "app/panels/inspector/fields/linefield.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/widgets/style/icons.h"
 #include "model/edit/rename.h"
@@ -37,6 +38,9 @@ FieldState stateOf(const FormField &field, const std::optional<YamlValue> &docum
     if (field.use == FormField::Use::Name) {
         return {itemName(field.target.paths.first()), true, {}, false};
     }
+    if (field.use == FormField::Use::NewDisk) {
+        return {{}, false, FieldRow::tr("Name of the disk"), false};
+    }
     state.fallback = field.inherited.isEmpty() ? field.target.field.defaultText : field.inherited;
     if (!document) {
         return state;
@@ -69,6 +73,10 @@ FieldRow::FieldRow(const FormField &field, QWidget *parent)
     m_label->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_editor->input()->setObjectName(u"field."_s + field.id);
     m_editor->input()->setAccessibleName(field.label);
+    if (auto *line = qobject_cast<LineField *>(m_editor);
+        line != nullptr && field.id == u"extensions") {
+        line->setChooser([this] { Q_EMIT listRequested(); });
+    }
     if (auto *choice = qobject_cast<QComboBox *>(m_editor->input())) {
         setSpokenLabel(choice, field.label);
     }

@@ -36,6 +36,7 @@ public:
 Q_SIGNALS:
     void committed(const QString &text);
     void resetRequested();
+    void listRequested(); ///< of extensions
     void focused();
 
 private:

@@ -42,6 +42,11 @@ Result<bool> editField(Workspace *workspace, const FormField &field, const QStri
         return renameAndSelect(
             &workspace->session, &workspace->selection, field.target.paths.first(), text.trimmed());
     }
+    if (field.use == FormField::Use::NewDisk) {
+        return changeIfAny(workspace,
+            addDataDisk(
+                workspace->session.castle(), itemOf(field.target.paths.first()), text.trimmed()));
+    }
     return changeIfAny(workspace, changeOf(workspace->session, field, text));
 }
 

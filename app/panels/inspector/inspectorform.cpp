@@ -54,6 +54,9 @@ public:
         const bool isHost = schema.kind == FieldKind::Host
             || (schema.kind == FieldKind::List && schema.itemKind == FieldKind::Host);
         field.suggestions = isHost ? toTexts(m_castle.hosts()) : schema.examples;
+        if (path == u"components.longhorn.network") {
+            field.suggestions = m_castle.networks.keys();
+        }
         if (path.startsWith(u"versions.") && path != u"versions.contract") {
             field.suggestions = suggestedVersions(path.section(u'.', 1), m_castle.versions.talos);
         }
@@ -107,12 +110,20 @@ private:
     {
         QList<FormField> fields;
         for (const QString &name : m_castle.apps.value(app).volumes.keys()) {
-            for (FormField row : section(childYamlPath(path, name), u"volumes.%1."_s.arg(name))) {
-                row.label = row.target.field.title
-                    = Text::tr("%1, %2", "a field and the network or disk that it is of")
-                          .arg(row.label, name);
-                fields.append(row);
-            }
+            fields += namedSection(childYamlPath(path, name), u"volumes"_s, name);
+        }
+        return fields;
+    }
+
+    /// The rows of one volume or disk, with its name in their labels.
+    [[nodiscard]] QList<FormField> namedSection(
+        const QString &path, const QString &id, const QString &name) const
+    {
+        QList<FormField> fields = section(path, u"%1.%2."_s.arg(id, name));
+        for (FormField &row : fields) {
+            row.label = row.target.field.title
+                = Text::tr("%1, %2", "a field and the network or disk that it is of")
+                      .arg(row.label, name);
         }
         return fields;
     }
@@ -122,10 +133,11 @@ private:
         const SchemaField &map, const QString &id, const QString &path) const
     {
         QStringList names = m_castle.networks.keys();
-        if (map.key == u"dataDisks") {
-            const Group *group = m_castle.findGroup(splitYamlPath(path)->at(1));
-            names = group ? group->dataDisks.keys() : QStringList();
-            if (!names.contains(u"longhorn"_s)) {
+        const Group *group
+            = map.key == u"dataDisks" ? m_castle.findGroup(splitYamlPath(path)->at(1)) : nullptr;
+        if (group != nullptr) {
+            names = group->dataDisks.keys();
+            if (m_castle.components.longhorn && !names.contains(u"longhorn"_s)) {
                 names.append(u"longhorn"_s); // the one that a component asks for
             }
         }
@@ -138,8 +150,25 @@ private:
                             .arg(schema->title, name);
             row.target.field.title = row.label;
             fields.append(row);
+            if (group != nullptr && group->dataDisks.contains(name)) {
+                fields += namedSection(below, id, name).sliced(1); // the row above is the size
+            }
+        }
+        if (group != nullptr) {
+            fields.append(newDisk(path));
         }
         return fields;
+    }
+
+    [[nodiscard]] FormField newDisk(const QString &path) const
+    {
+        FormField row = name(path,
+            Text::tr("Enter a name, such as data, to add a disk to each machine. Then set its "
+                     "size, storage and format."));
+        row.use = FormField::Use::NewDisk;
+        row.id = u"newDisk"_s;
+        row.label = row.target.field.title = Text::tr("New data disk");
+        return row;
     }
 
     static void excludeEachOther(QList<FormField> &fields)
@@ -188,6 +217,8 @@ void inherit(QList<FormField> &fields, const Group &group, int ordinal)
     const QHash<QString, QString> values {
         {u"cores"_s, QString::number(group.cores)},
         {u"memory"_s, group.memory.toString()},
+        {u"pciDevices"_s, group.pciDevices.join(u", ")},
+        {u"usbDevices"_s, group.usbDevices.join(u", ")},
         {u"systemDisk"_s, group.systemDisk.toString()},
         {u"host"_s,
             group.hosts.isEmpty() ? QString()
@@ -324,7 +355,7 @@ bool isAdvanced(const FormField &field)
         "podSubnet serviceSubnet dualStack podSubnetIpv6 serviceSubnetIpv6 dnsDomain kubeProxy "
         "sysctls kernelModules registryMirrors diskEncryption patches cpuType startupOrder "
         "labels taints absent hostname ipv6 ipv6Gateway ntp mtu follow after privileged "
-        "snapshotController resources")
+        "snapshotController resources kernelArgs proxy noProxy usbDevices secureBoot")
                                         .split(u' ');
     const QString path = field.target.paths.value(0);
     const bool isOtherVersion = path.startsWith(u"versions.")

@@ -14,6 +14,7 @@ struct FormField
     enum class Use {
         Value, ///< a value of the document
         Name, ///< the item's name: changing it renames
+        NewDisk, ///< always empty: a name that is entered adds a data disk
     };
     Use use = Use::Value;
     QString id; ///< stable, for tests and focus: `cores`, `addresses.lan`

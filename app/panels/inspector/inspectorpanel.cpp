@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/inspectorpanel.h"
 
+#include "app/panels/inspector/extensionsdialog.h"
 #include "app/panels/inspector/factbox.h"
 #include "app/panels/inspector/fieldrow.h"
 #include "app/panels/inspector/findingbox.h"
@@ -269,6 +270,11 @@ void InspectorPanel::refresh()
     showActions();
     orderTab();
     if (isOther) { // else new rows are drawn once in the room of the old ones
+        for (const FieldRow *row : std::as_const(m_rows)) {
+            if (row->isVisible()) {
+                row->layout()->activate();
+            }
+        }
         m_formBox->layout()->activate();
         m_scroll->widget()->layout()->activate();
         QCoreApplication::sendPostedEvents(m_scroll->viewport(), QEvent::LayoutRequest);
@@ -329,6 +335,9 @@ void InspectorPanel::addSection(const FormSection &section)
         m_rows.append(row);
         connect(
             row, &FieldRow::committed, this, [this, row](const QString &text) { edit(row, text); });
+        connect(row, &FieldRow::listRequested, this, [this, row] {
+            (new ExtensionsDialog(m_workspace, row->field(), this))->open();
+        });
         connect(row, &FieldRow::resetRequested, this, [this, row] { reset(row); });
         connect(row, &FieldRow::focused, this, [this, row] {
             m_help->explain(row->field().target.field);

@@ -34,6 +34,7 @@ constexpr auto kCounterparts = std::to_array<Counterpart>({
     {u"cluster.backup", u"backup"},
     {u"cluster.cordon", u"cordon"},
     {u"cluster.drain", u"drain"},
+    {u"cluster.migrate", u"migrate"},
     {u"cluster.open", u"forward"},
     {u"cluster.outOfService", u"out-of-service"},
     {u"cluster.recover", u"recover"},

@@ -4,6 +4,7 @@
 
 #include "app/widgets/differenceview.h"
 #include "app/window/files/recoverydialog.h"
+#include "model/yaml/sourcetext.h"
 
 #include <QDialogButtonBox>
 #include <QFile>
@@ -74,7 +75,8 @@ void FileGuard::reload()
 void FileGuard::compare()
 {
     QFile file(m_session->path());
-    const QByteArray theirs = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    const QByteArray theirs
+        = file.open(QIODevice::ReadOnly) ? withUtf16Converted(file.readAll()) : QByteArray();
     auto *dialog = new QDialog(m_window);
     dialog->setObjectName(u"compareDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/files/filewatch.h"
 
+#include "model/yaml/sourcetext.h"
+
 #include <QFile>
 #include <QFileInfo>
 
@@ -17,7 +19,7 @@ std::optional<QByteArray> contentOf(const QString &path)
     if (path.isEmpty() || !file.open(QIODevice::ReadOnly)) {
         return {};
     }
-    return file.read(kLargestCastle);
+    return withUtf16Converted(file.read(kLargestCastle));
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "app/window/files/recoverydialog.h"
 
 #include "app/widgets/differenceview.h"
+#include "model/yaml/sourcetext.h"
 
 #include <QDialogButtonBox>
 #include <QFile>
@@ -21,7 +22,8 @@ namespace {
 QByteArray savedTextOf(const QString &path)
 {
     QFile file(path);
-    return !path.isEmpty() && file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    return !path.isEmpty() && file.open(QIODevice::ReadOnly) ? withUtf16Converted(file.readAll())
+                                                             : QByteArray();
 }
 
 } // namespace

@@ -132,8 +132,14 @@ Async<TalosPresence> Cluster::presence(const IpAddress &address, std::stop_token
 Result<GeneratedFile> Cluster::machineConfig(
     const Machine &machine, const KubernetesVersions &kubernetes) const
 {
+    Machine actual
+        = kindAt(castle, machine.host).planner.withLivingDisks(machine, vms.value(machine.id));
+    actual.patches = withSecrets(machine.patches, site->secrets->ofPatches);
+    if (vms.contains(machine.id) && !site->migrations.contains(machine.id)) {
+        actual.host.host = vms.value(machine.id).host.host; // its zone is where it runs
+    }
     return generateMachineConfig(castle,
-        kindAt(castle, machine.host).planner.withLivingDisks(machine, vms.value(machine.id)),
+        actual,
         *site->contract,
         site->access().bundle,
         site->extraSubjectNames,
@@ -155,7 +161,7 @@ Result<KubernetesClient> Cluster::kubernetesAt(const QUrl &server) const
 
 Async<void> Cluster::registerSchematicOf(const Machine &machine, std::stop_token stop) const
 {
-    const Schematic schematic = schematicOf(castle, platformOf(machine.host));
+    const Schematic schematic = schematicOf(castle, machine);
     return site->factory->registerSchematic(
         canonicalText(schematic), schematicId(schematic), std::move(stop));
 }

@@ -83,7 +83,7 @@ struct Cluster
         const IpAddress &address, std::stop_token stop) const;
     /// What the castle describes now, but for the version of Kubernetes, which only an upgrade
     /// changes: parts that `kubernetes` leaves empty get the cluster's oldest. Precondition:
-    /// hasAccess, loadRegistryLogins. Errors: as generateMachineConfig.
+    /// hasAccess, loadMachineSecrets. Errors: as generateMachineConfig.
     [[nodiscard]] Result<GeneratedFile> machineConfig(
         const Machine &machine, const KubernetesVersions &kubernetes = {}) const;
     /// Tells the Image Factory what the machine's installer is made of. Errors: as ImageFactory.

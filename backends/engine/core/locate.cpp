@@ -17,7 +17,7 @@ void addProviderWorld(ObservedWorld &world, const QString &provider, const Provi
     world.vms += seen.vms;
     world.hosts.insert(seen.hosts);
     world.tasks += seen.tasks;
-    world.hasImage.insert(seen.hasImage);
+    world.images.insert(seen.images);
     world.hostsReceivingImage += seen.hostsReceivingImage;
     world.imagePaths.insert(seen.imagePaths);
     world.sharedStorages.insert(provider, seen.sharedStorages);

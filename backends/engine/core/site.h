@@ -13,6 +13,7 @@
 #include "backends/imagefactory/imagefactory.h"
 #include "backends/providers/provider.h"
 #include "backends/secrets/keystores/keystore.h"
+#include "model/castle/secretreferences.h"
 #include "model/generate/talos/taloscontract.h"
 #include "model/generate/talos/talossettings.h"
 #include "model/generate/tofu/tofuproject.h"
@@ -31,7 +32,8 @@ namespace castello {
 struct OpenedSecrets
 {
     std::optional<ClusterAccess> access;
-    RegistryLogins logins; ///< see loadRegistryLogins
+    RegistryLogins logins; ///< see loadMachineSecrets
+    PatchSecrets ofPatches; ///< the same
 };
 
 /// One cluster of a castle and the means to reach it, as `backends/opening` supplies them. It is
@@ -43,6 +45,7 @@ struct Site
     std::optional<TalosContract> contract; ///< always set
     /// In which the castle differs from its file: see withVersionsOfGit in flux/workloads.h.
     QList<VersionChange> takenVersions;
+    QList<MachineId> migrations; ///< as ObservedWorld::migrations
 
     CommandScope scope; ///< of the commands that errors and notes suggest
     /// The generated files with placeholders for secrets, recorded after a deploy; may be empty.

@@ -5,7 +5,7 @@
 #include "backends/engine/core/site.h"
 #include "backends/engine/flux/workloads.h"
 #include "backends/engine/observation/observer.h"
-#include "backends/engine/secrets/registrylogins.h"
+#include "backends/engine/secrets/machinesecrets.h"
 #include "backends/engine/secrets/sitesecrets.h"
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
@@ -54,7 +54,7 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
     CASTELLO_CO_TRY(wasMade, ensureAccess(site, stop));
     CASTELLO_CO_TRY(encryption, encryptionOf(site, stop));
     CASTELLO_CO_TRY(cluster, locate(site, stop));
-    CASTELLO_CO_CHECK(loadRegistryLogins(site));
+    CASTELLO_CO_CHECK(loadMachineSecrets(site));
     FolderFindings all;
     Result<QByteArray> flux;
     if (site->workloads) {
@@ -69,7 +69,7 @@ Async<FolderFindings> writeRepositories(SitePointer site, QString folder, std::s
                      "“flux bootstrap” write %2.")
                 .arg(flux.error().toString(), kWorkloadsFolder + fluxManifestPath(site->castle)));
     }
-    const GeneratorInput input {cluster->castle,
+    const GeneratorInput input {withSecrets(cluster->castle, site->secrets->ofPatches),
         site->access().bundle,
         talosAdminFor(*site, QDir(folder).filePath(kInfrastructureFolder), encryption),
         site->extraSubjectNames,
@@ -111,8 +111,8 @@ Async<QList<GeneratedFile>> revealFiles(SitePointer site, std::stop_token stop)
             Text::tr("%1 has no secrets yet: the first deploy makes them").arg(site->castle.name));
     }
     CASTELLO_CO_TRY(cluster, locate(site, stop));
-    CASTELLO_CO_CHECK(loadRegistryLogins(site));
-    const auto files = generateTalos(cluster->castle,
+    CASTELLO_CO_CHECK(loadMachineSecrets(site));
+    const auto files = generateTalos(withSecrets(cluster->castle, site->secrets->ofPatches),
         site->access().bundle,
         site->access().talosAdmin,
         {site->extraSubjectNames, site->secrets->logins});

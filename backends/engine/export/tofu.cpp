@@ -4,7 +4,7 @@
 
 #include "backends/engine/core/site.h"
 #include "backends/engine/observation/observer.h"
-#include "backends/engine/secrets/registrylogins.h"
+#include "backends/engine/secrets/machinesecrets.h"
 #include "backends/engine/secrets/sitesecrets.h"
 #include "backends/secrets/pki/talosbundle.h"
 #include "model/base/text.h"
@@ -30,7 +30,8 @@ Result<QList<GeneratedFile>> tofuFilesOf(const Cluster &cluster)
         cluster.world.imagePaths,
         site.secrets->logins,
         site.otherServers,
-        site.extraSubjectNames});
+        site.extraSubjectNames,
+        site.secrets->ofPatches});
 }
 
 /// Empty where there can be no project.
@@ -55,7 +56,7 @@ Async<TofuExport> writeTofu(ClusterPointer cluster, QString folder, std::stop_to
         !inside && folder == usualTofuFolder(*site)) { // any other is the user's own choice
         co_return std::unexpected(inside.error());
     }
-    CASTELLO_CO_CHECK(loadRegistryLogins(site));
+    CASTELLO_CO_CHECK(loadMachineSecrets(site));
     auto files = tofuFilesOf(*cluster);
     if (!files) {
         co_return std::unexpected(files.error());

@@ -3,9 +3,11 @@
 #include "backends/engine/flux/appsecrets.h"
 
 #include "backends/engine/core/site.h"
+#include "backends/engine/secrets/machinesecrets.h"
 #include "backends/engine/secrets/sitesecrets.h"
 #include "model/base/text.h"
 #include "model/generate/flux/fluxapps.h"
+#include "model/generate/flux/fluxcharts.h"
 #include "model/generate/flux/fluxobjects.h"
 
 namespace castello {
@@ -65,11 +67,38 @@ Async<QByteArray> encryptAppSecret(
         : updateSops(previous, secret, encryption.identities, rules, encryption.now);
 }
 
+Async<QByteArray> encryptChartLogin(
+    SitePointer site, QString chart, QByteArray previous, QStringList *notes, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(encryption, encryptionForCluster(site, stop));
+    const QString entry = chartLogin(site->castle, chart);
+    const QString server = serverOf(site->castle.charts.value(chart).repository);
+    CASTELLO_CO_TRY(login, readRegistryLogin(site, entry, server));
+    const YamlValue secret = chartLoginSecret(site->castle, chart, login);
+    const YamlValue before = decryptSops(previous, encryption.identities).value_or(YamlValue());
+    if (before != secret) {
+        notes->append(Text::tr("the key store entry “%1” is written to Git, encrypted with SOPS, "
+                               "as the login of the chart %2")
+                .arg(entry, chart));
+    }
+    const SopsRules rules = manifestRules(encryption);
+    co_return before.isNull()
+        ? encryptSops(secret, rules, encryption.now)
+        : updateSops(previous, secret, encryption.identities, rules, encryption.now);
+}
+
 } // namespace
 
 Async<AppSecrets> encryptAppSecrets(SitePointer site, WorkloadsFiles files, std::stop_token stop)
 {
     AppSecrets secrets;
+    const auto orPrevious = [&secrets](const Result<QByteArray> &file, const QByteArray &previous) {
+        if (!file) {
+            secrets.obstacle = file.error();
+            secrets.notes.append(file.error().toString());
+        }
+        return file.value_or(previous);
+    };
     const QStringList apps = site->castle.apps.keys();
     for (const QString &app : apps) {
         if (site->castle.apps.value(app).secrets.isEmpty()) {
@@ -77,14 +106,18 @@ Async<AppSecrets> encryptAppSecrets(SitePointer site, WorkloadsFiles files, std:
         }
         const QByteArray previous = files.generated.value(appSecretFile(site->castle, app));
         const auto file = co_await encryptAppSecret(site, app, previous, &secrets.notes, stop);
-        if (!file && file.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(file.error());
+        secrets.files.insert(app, orPrevious(file, previous));
+    }
+    for (const QString &chart : site->castle.charts.keys()) {
+        if (hasChartLogin(site->castle, chart)) {
+            const QByteArray previous = files.generated.value(chartLoginFile(site->castle, chart));
+            const auto file
+                = co_await encryptChartLogin(site, chart, previous, &secrets.notes, stop);
+            secrets.chartLogins.insert(chart, orPrevious(file, previous));
         }
-        if (!file) {
-            secrets.obstacle = file.error();
-            secrets.notes.append(file.error().toString());
-        }
-        secrets.files.insert(app, file.value_or(previous));
+    }
+    if (secrets.obstacle && secrets.obstacle->code == ErrorCode::Cancelled) {
+        co_return std::unexpected(*secrets.obstacle);
     }
     co_return secrets;
 }

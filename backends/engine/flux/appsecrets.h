@@ -7,10 +7,12 @@
 
 namespace castello {
 
-/// The Secrets of the castle's applications, encrypted for the operators and the cluster.
+/// The Secrets of the castle's applications and private charts, encrypted for the operators and the
+/// cluster.
 struct AppSecrets
 {
     QMap<QString, QByteArray> files; ///< by application
+    QMap<QString, QByteArray> chartLogins; ///< by chart
     QStringList notes; ///< translated: which key store entries are written to Git or are missing
     std::optional<Error> obstacle; ///< why `files` is incomplete and must not be pushed
 };

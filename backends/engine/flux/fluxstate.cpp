@@ -9,7 +9,9 @@
 #include "backends/engine/flux/plantedsecrets.h"
 #include "backends/engine/volumes/longhorn.h"
 #include "model/base/text.h"
+#include "model/generate/flux/environmentpatch.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/generate/proxy.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
@@ -139,8 +141,11 @@ Async<void> observeCluster(
     const auto runs = seen->isConnected ? isAvailable : isRunning;
     seen->isInstalled = !deployments.isEmpty()
         && std::ranges::all_of(controllersIn(manifest), [&](const QJsonObject &one) {
-               return std::ranges::any_of(
-                   deployments, [&](const QJsonObject &found) { return runs(found, one); });
+               return std::ranges::any_of(deployments, [&](const QJsonObject &found) {
+                   return runs(found, one)
+                       && ((seen->isPushed && seen->isConnected)
+                           || withProxy(cluster->castle, found) == found);
+               });
            });
     if (!seen->isPushed) {
         CASTELLO_CO_CHECK(observeCharts(objects, seen, stop));
@@ -316,6 +321,11 @@ Async<void> observeFluxParts(
         }
     }
     co_return {};
+}
+
+QJsonObject withProxy(const Castle &castle, const QJsonObject &object)
+{
+    return withEnvironment(object, proxyVariables(castle));
 }
 
 } // namespace castello

@@ -46,4 +46,8 @@ namespace castello {
 [[nodiscard]] Async<void> observeFluxParts(
     ClusterPointer cluster, bool isKubernetesReachable, ObservedGitOps *seen, std::stop_token stop);
 
+/// A Deployment of Flux with the castle's proxy, as the patch in the repository gives it. Flux
+/// needs the proxy before it can read that patch.
+[[nodiscard]] QJsonObject withProxy(const Castle &castle, const QJsonObject &object);
+
 } // namespace castello

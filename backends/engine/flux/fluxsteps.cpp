@@ -124,7 +124,8 @@ Async<QString> installFlux(ClusterPointer cluster, Step, StepNotes *context, std
     }
     for (const QJsonObject &object : std::as_const(all)) {
         if (!comesFirst(object)) {
-            CASTELLO_CO_CHECK(applyPatiently(cluster, objects, object, kHandedOver, stop));
+            CASTELLO_CO_CHECK(applyPatiently(
+                cluster, objects, withProxy(cluster->castle, object), kHandedOver, stop));
         }
     }
     for (const QJsonObject &controller : controllersIn(manifest)) {

@@ -25,22 +25,35 @@ struct Comparison
     std::optional<bool> hasEncryptedDisk {};
     KubernetesVersions configured {};
     bool hasPinnedImages = false;
+    bool needsImage = false;
+    QStringList extensions {};
 };
 
-Async<QStringList> findMissingExtensions(
-    MachineApiPointer talos, Schematic needed, std::stop_token stop)
+/// An image that the castle never chose is replaced only if it lacks what a component needs.
+Async<void> compareImage(
+    ClusterPointer cluster, Machine machine, Comparison *compared, std::stop_token stop)
 {
-    QStringList missing;
-    for (const QString &extension : std::as_const(needed.officialExtensions)) {
-        const auto has = co_await talos->hasExtension(extension, stop);
-        if (!has && has.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(has.error());
-        }
-        if (has && !*has) {
-            missing.append(extension);
-        }
+    const bool isOfficial = cluster->platformOf(machine.host).startsFromOfficialImage;
+    const bool isManaged = cluster->vms.value(machine.id).claim->managesImage
+        || hasCustomImage(cluster->castle, machine.groupKey);
+    QStringList missing = componentExtensions(cluster->castle);
+    if (!isManaged && (missing.isEmpty() || (!isOfficial && compared->config == Config::Current))) {
+        co_return {};
     }
-    co_return missing;
+    const auto image = co_await cluster->runningTalos(machine)->image(stop);
+    if (!image) {
+        co_return image.error().code == ErrorCode::Cancelled ? std::unexpected(image.error())
+                                                             : Result<void>();
+    }
+    missing.removeIf([&image](const QString &name) { return image->extensions.contains(name); });
+    compared->extensions = image->extensions;
+    if (isOfficial && !isManaged) {
+        compared->missingExtensions = missing;
+    } else if (isManaged || !missing.isEmpty()) {
+        compared->needsImage
+            = image->schematic != schematicId(schematicOf(cluster->castle, machine));
+    }
+    co_return {};
 }
 
 Async<Comparison> askMachine(
@@ -99,12 +112,10 @@ Async<Comparison> compareConfig(
     CASTELLO_CO_TRY(compared, askMachine(talos, Secret(config->content), asNoted, stop));
     compared.configured = configured;
     compared.hasPinnedImages = hasPinnedImages;
+    CASTELLO_CO_CHECK(compareImage(cluster, machine, &compared, stop));
     if (compared.config != Config::Current
         || cluster->platformOf(machine.host).startsFromOfficialImage) {
-        const Schematic needed
-            = schematicOf(cluster->castle, {}); // machines work without their platform's
-        CASTELLO_CO_TRY(missing, findMissingExtensions(talos, needed, stop));
-        compared.missingExtensions = missing;
+
         CASTELLO_CO_TRY(isEncrypted, talos->isVolumeEncrypted(u"EPHEMERAL"_s, stop));
         compared.hasEncryptedDisk = isEncrypted;
     }
@@ -133,6 +144,8 @@ Async<void> compareConfigs(ClusterPointer cluster, ObservedWorld *world, std::st
         seen.config = compared.at(i)->config;
         seen.changedSettings = compared.at(i)->changedSettings;
         seen.missingExtensions = compared.at(i)->missingExtensions;
+        seen.needsImage = compared.at(i)->needsImage;
+        seen.extensions = compared.at(i)->extensions;
         seen.hasEncryptedDisk = compared.at(i)->hasEncryptedDisk;
         seen.configured = compared.at(i)->configured;
         seen.hasPinnedImages = compared.at(i)->hasPinnedImages;

@@ -31,18 +31,32 @@ struct Fitting
     }
 };
 
+/// A new machine that started from a template or an official image gets the image of its group at
+/// once. Any other gets it by a rolling upgrade.
+bool getsCustomImage(const Cluster &cluster, const Machine &machine)
+{
+    const auto before = cluster.ownership.ours.value(machine.id).claim;
+    const bool isNew = !before || before->configDigest.isEmpty()
+        || before->bornAt != cluster.vms.value(machine.id).claim.value_or(*before).bornAt;
+    return isNew && hasCustomImage(cluster.castle, machine.groupKey);
+}
+
 /// The first that it lacks; empty = none.
 Async<QString> lackingExtension(const Fitting *it)
 {
-    const QStringList needed = schematicOf(it->cluster->castle, {}).officialExtensions;
-    for (const QString &extension : needed) {
-        CASTELLO_CO_TRY(
-            has, it->ask<bool>([&] { return it->talos->hasExtension(extension, it->stop); }));
-        if (!has) {
-            co_return QString(extension);
-        }
+    const QStringList needed = componentExtensions(it->cluster->castle);
+    const bool isCustom = getsCustomImage(*it->cluster, it->machine);
+    if (needed.isEmpty() && !isCustom) {
+        co_return QString();
     }
-    co_return QString();
+    CASTELLO_CO_TRY(image, it->ask<InstalledImage>([it] { return it->talos->image(it->stop); }));
+    if (isCustom) {
+        const QString id = schematicId(schematicOf(it->cluster->castle, it->machine));
+        co_return image.schematic == id ? QString() : id;
+    }
+    const auto lacking = std::ranges::find_if(
+        needed, [&image](const QString &name) { return !image.extensions.contains(name); });
+    co_return lacking == needed.end() ? QString() : *lacking;
 }
 
 /// Never twice in one boot, which would overwrite the Talos that runs.
@@ -95,12 +109,13 @@ Async<void> installExtensions(
     ClusterPointer cluster, Step step, QString talos, StepNotes *context, std::stop_token stop)
 {
     const Machine *machine = cluster->findMachine(*step.machine);
-    if (machine == nullptr || !cluster->platformOf(machine->host).startsFromOfficialImage) {
+    if (machine == nullptr
+        || (!cluster->platformOf(machine->host).startsFromOfficialImage
+            && !getsCustomImage(*cluster, *machine))) {
         co_return {};
     }
     const Fitting fitting {cluster, *machine, cluster->runningTalos(*machine), context, stop};
-    const QString installer
-        = installerImage(cluster->castle, cluster->platformOf(machine->host), talos);
+    const QString installer = installerImage(cluster->castle, *machine, talos);
     for (int round = 0;; ++round) {
         CASTELLO_CO_TRY(lacking, lackingExtension(&fitting));
         if (lacking.isEmpty()) {

@@ -42,7 +42,8 @@ Async<Missing> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_
     }
     const QList<VolumeSettings> volumes = talosSettings(cluster->castle, *machine).volumes;
     CASTELLO_CO_TRY(hasIscsi, talos->isServiceHealthy(kIscsiService, stop));
-    if (!hasIscsi) {
+    // A machine that needs another image gets the service with its upgrade, which comes last.
+    if (!hasIscsi && !cluster->world.machines.value(id).needsImage) {
         co_return Missing {withTalosWords(Text::tr("the iSCSI service to run"), {kIscsiService})};
     }
     for (const VolumeSettings &volume : volumes) {
@@ -64,7 +65,8 @@ Async<bool> isInstalled(ClusterPointer cluster, MachineId machine, std::stop_tok
     const ObservedVm before = cluster->ownership.ours.value(machine);
     const Machine *wanted = cluster->findMachine(machine);
     const bool isBornFromIso = wanted != nullptr
-        && cluster->world.imagePaths.value(wanted->host, ImagePath::Import) == ImagePath::Iso;
+        && (wanted->hasSecureBoot
+            || cluster->world.imagePaths.value(wanted->host, ImagePath::Import) == ImagePath::Iso);
     if (before.iso.isEmpty() && !isBornFromIso) {
         co_return true;
     }

@@ -5,6 +5,7 @@
 #include "backends/engine/etcd/feature.h"
 #include "backends/engine/machines/feature.h"
 #include "model/base/text.h"
+#include "model/generate/talos/schematic.h"
 
 namespace castello::steps {
 
@@ -15,6 +16,8 @@ OwnershipClaim claimFor(const Cluster &cluster, const Machine &machine)
 {
     OwnershipClaim claim {cluster.castleId, cluster.castle.name, machine.id.uuid, machine.name, {}};
     claim.bornAt = cluster.now();
+    claim.managesImage = hasCustomImage(cluster.castle, machine.groupKey);
+    claim.hasSecureBoot = machine.hasSecureBoot;
     if (cluster.lease && cluster.lease->machine == machine.id) {
         claim.lease = cluster.lease->lease;
     }
@@ -56,6 +59,9 @@ void learnFrom(Cluster &cluster, const StepOrder &step, const StepResult &result
     if (step.kind == StepKind::DestroyVm) {
         cluster.vms.remove(*step.machine);
         cluster.systemUuids.remove(*step.machine);
+    }
+    if (step.kind == StepKind::MigrateVm) {
+        cluster.vms[*step.machine].host = step.wanted->host;
     }
     if (result.vm && step.machine) {
         cluster.vms.insert(*step.machine, *result.vm);
@@ -111,8 +117,11 @@ Async<void> noteConfig(
     ClusterPointer cluster, Step step, Secret config, StepNotes *context, std::stop_token stop)
 {
     const QString digest = configDigestOf(config.reveal());
-    const auto claim
-        = [machine = *step.machine, step, digest](const ObservedVm &vm) -> Result<OwnershipClaim> {
+    const Machine *configured = cluster->findMachine(*step.machine);
+    const bool managesImage = cluster->world.machines.value(*step.machine).needsImage
+        || (configured != nullptr && hasCustomImage(cluster->castle, configured->groupKey));
+    const auto claim = [machine = *step.machine, step, digest, managesImage](
+                           const ObservedVm &vm) -> Result<OwnershipClaim> {
         if (!vm.claim || vm.claim->machine != machine.uuid) {
             return failure(ErrorCode::Conflict,
                 Text::tr("VM %1 is not %2 any more, or not surely ours: nothing was done to it. "
@@ -121,6 +130,7 @@ Async<void> noteConfig(
         }
         OwnershipClaim wanted = *vm.claim;
         wanted.configDigest = digest;
+        wanted.managesImage = wanted.managesImage || managesImage;
         return wanted;
     };
     const auto provider = cluster->providerOf(*step.host);

@@ -21,7 +21,7 @@ Async<ClusterPointer> observe(
     CASTELLO_CO_TRY(world, observeProviders(site, before, stop));
     if (before) {
         world.templates = before->templates;
-        world.hasImage = before->hasImage;
+        world.images = before->images;
         world.imagePaths = before->imagePaths;
     }
     const auto cluster = std::make_shared<Cluster>(site, world);

@@ -4,6 +4,8 @@
 
 #include "backends/engine/core/site.h"
 #include "model/base/text.h"
+#include "model/castle/nearestkey.h"
+#include "model/versions/extensions.h"
 
 #include <algorithm>
 
@@ -45,6 +47,47 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
             imageFinding(Text::tr("the Image Factory does not build Talos %1").arg(version),
                 hasOthers ? Text::tr("choose a version that it has, up to %1").arg(versions->last())
                           : Text::tr("try again later")));
+    }
+    co_return findings;
+}
+
+Async<QList<Diagnostic>> checkExtensionNames(SitePointer site, Plan plan, std::stop_token stop)
+{
+    QMap<QString, QString> wanted; // name → where the castle has it
+    for (const QString &name : site->castle.cluster.extensions) {
+        wanted.insert(name, u"cluster.extensions"_s);
+    }
+    for (const Group &group : site->castle.groups) {
+        for (const QString &name : group.extensions) {
+            wanted.insert(name, u"groups.%1.extensions"_s.arg(group.key));
+        }
+    }
+    QStringList versions;
+    for (const Step &step : std::as_const(plan.steps)) {
+        if (!wanted.isEmpty()
+            && (step.kind == StepKind::CreateVm || step.kind == StepKind::UpgradeTalos)) {
+            versions.append(step.version.isEmpty() ? site->castle.versions.talos : step.version);
+        }
+    }
+    versions.removeDuplicates();
+    QList<Diagnostic> findings;
+    for (const QString &version : std::as_const(versions)) {
+        const auto offered = co_await site->factory->extensions(version, stop);
+        if (!offered && offered.error().code == ErrorCode::Cancelled) {
+            co_return std::unexpected(offered.error());
+        }
+        for (const auto &[name, path] : wanted.asKeyValueRange()) {
+            if (offered && !offered->contains(name)) {
+                const QString meant = nearestKey(officialExtensionName(name), offered->keys());
+                findings.append(
+                    imageFinding(Text::tr("the Image Factory has no extension %1 for Talos %2")
+                                     .arg(name, version),
+                        meant.isEmpty()
+                            ? Text::tr("remove it, or choose a version of Talos that has it")
+                            : Text::tr("did you mean %1?").arg(meant)));
+                findings.last().subject = path;
+            }
+        }
     }
     co_return findings;
 }

@@ -15,4 +15,9 @@ namespace castello {
 [[nodiscard]] Async<QList<Diagnostic>> checkImage(
     SitePointer site, Plan plan, std::stop_token stop);
 
+/// Whether the Image Factory has the castle's extensions for each version of Talos that the plan
+/// installs. A factory that cannot be asked is no finding.
+[[nodiscard]] Async<QList<Diagnostic>> checkExtensionNames(
+    SitePointer site, Plan plan, std::stop_token stop);
+
 } // namespace castello

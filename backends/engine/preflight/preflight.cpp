@@ -35,8 +35,14 @@ Async<QList<Diagnostic>> preflight(ClusterPointer cluster, Plan plan, std::stop_
             !created.isEmpty()) {
             checks.push_back(there->preflight(created, stop));
         }
-        if (const auto changed = machinesWith(StepKind::ConfigureVm, *cluster, plan, provider);
-            !changed.isEmpty()) {
+        const auto migrated = machinesWith(StepKind::MigrateVm, *cluster, plan, provider);
+        if (!migrated.isEmpty()) {
+            checks.push_back(there->preflightMigrations(migrated, stop));
+        }
+        auto changed = machinesWith(StepKind::ConfigureVm, *cluster, plan, provider);
+        changed.removeIf(
+            [&migrated](const Machine &machine) { return migrated.contains(machine); });
+        if (!changed.isEmpty()) {
             checks.push_back(there->preflightChanges(changed, stop));
         }
     }
@@ -46,6 +52,7 @@ Async<QList<Diagnostic>> preflight(ClusterPointer cluster, Plan plan, std::stop_
         return step.host && cluster->world.hostsReceivingImage.contains(*step.host);
     });
     checks.push_back(checkImage(cluster->site, fetching, stop));
+    checks.push_back(checkExtensionNames(cluster->site, plan, stop));
     checks.push_back(checkSecrets(cluster, plan, stop));
     QList<Diagnostic> findings;
     std::optional<Error> error;

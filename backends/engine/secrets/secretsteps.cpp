@@ -5,7 +5,7 @@
 #include "backends/engine/secrets/feature.h"
 #include "backends/engine/secrets/fluxkeys.h"
 #include "backends/engine/secrets/infrastructure.h"
-#include "backends/engine/secrets/registrylogins.h"
+#include "backends/engine/secrets/machinesecrets.h"
 #include "backends/engine/secrets/rekey.h"
 #include "backends/engine/secrets/sitesecrets.h"
 #include "model/base/text.h"
@@ -68,7 +68,7 @@ Async<void> inspectSecrets(Planning *it)
                      "make a second cluster")
                 .arg(bundlePath(*it->site)));
     }
-    co_return co_await loadRegistryLogins(it->site);
+    co_return co_await loadMachineSecrets(it->site);
 }
 
 Async<void> noteFilesToCommit(Planning *it)

@@ -39,12 +39,24 @@ struct TalosUpgrade
     QString running {};
     QString boot {};
     UpgradeMark mark {};
+    bool hasOtherImage = false; ///< asked only where the plan changes the image
 
     [[nodiscard]] bool rebootsItself() const { return minorVersion(running) < kFirstWithLifecycle; }
-    [[nodiscard]] bool isDone() const { return !isOlderVersion(running, step.version); }
+    [[nodiscard]] bool isBehind() const { return isOlderVersion(running, step.version); }
+    [[nodiscard]] bool isDone() const { return !isBehind() && !hasOtherImage; }
+    [[nodiscard]] QString schematic() const
+    {
+        return schematicId(schematicOf(cluster->castle, machine));
+    }
+    /// A change of the image never downgrades.
     [[nodiscard]] QString installer() const
     {
-        return installerImage(cluster->castle, cluster->platformOf(machine.host), step.version);
+        return installerImage(cluster->castle, machine, isBehind() ? step.version : running);
+    }
+    /// UpgradeMark::version, which tells two images of one version apart.
+    [[nodiscard]] QString target() const
+    {
+        return isBehind() ? step.version : QString(running + u'+' + schematic().first(12));
     }
 };
 
@@ -57,6 +69,11 @@ Async<void> lookAtBoot(TalosUpgrade *it)
     CASTELLO_CO_TRY(release, persist<TalosVersion>(it->cluster, version, it->stop));
     it->boot = id;
     it->running = release.tag;
+    if (it->cluster->world.machines.value(it->machine.id).needsImage) {
+        const std::function ask = [it] { return it->talos->image(it->stop); };
+        CASTELLO_CO_TRY(image, persist<InstalledImage>(it->cluster, ask, it->stop));
+        it->hasOtherImage = image.schematic != it->schematic();
+    }
     co_return {};
 }
 
@@ -193,7 +210,7 @@ Async<void> installOnce(TalosUpgrade *it, bool mayBeRepeated)
     if (it->isDone()) {
         co_return {};
     }
-    it->mark = {UpgradeMark::State::Installing, it->step.version, it->boot};
+    it->mark = {UpgradeMark::State::Installing, it->target(), it->boot};
     CASTELLO_CO_CHECK(writeUpgradeMark(it->cluster, it->machine.name, it->mark, it->stop));
     const auto installed = co_await callInstaller(it, pulled);
     if (!installed) {
@@ -212,14 +229,21 @@ Async<void> leadToRelease(TalosUpgrade *it)
 {
     CASTELLO_CO_TRY(mark, readUpgradeMark(it->cluster, it->machine.name, it->stop));
     it->mark = mark;
-    if (!it->isDone() && catalogue(Product::Talos).path(it->running, it->step.version).size() > 1) {
+    if (it->isBehind()
+        && catalogue(Product::Talos).path(it->running, it->step.version).size() > 1) {
         co_return failure(ErrorCode::Conflict,
             Text::tr("%1 runs Talos %2, which the plan did not know; deploy again")
                 .arg(it->machine.name, it->running));
     }
     bool isCleared = false;
     for (int installs = 0; !it->isDone();) {
-        if (it->mark.hasRolledBack(it->step.version, it->boot)) {
+        if (it->mark.hasRolledBack(it->target(), it->boot)) {
+            if (!it->isBehind()) {
+                co_return failure(ErrorCode::Conflict,
+                    Text::tr("%1 started its previous image again, so the upgrade stops. Check its "
+                             "console, change extensions or kernelArgs, and deploy again")
+                        .arg(it->machine.name));
+            }
             co_return std::unexpected(rolledBack(it->machine.name,
                 it->step.version,
                 it->running,

@@ -44,9 +44,9 @@ bool DeployWorkflow::isEmpty() const
 
 Result<void> DeployWorkflow::requireAllowed() const
 {
-    return requireUnprotected(planned.cluster->castle, planned.plan).and_then([this] {
-        return requireAcceptedLosses(planned.plan);
-    });
+    return requireUnprotected(planned.cluster->castle, planned.plan)
+        .and_then([this] { return requireAcceptedLosses(planned.plan); })
+        .and_then([this] { return m_options.check(planned.plan); });
 }
 
 bool DeployWorkflow::needsConfirmation() const
@@ -75,6 +75,9 @@ Async<void> DeployWorkflow::closeInterruptedRun()
 
 Async<bool> DeployWorkflow::run()
 {
+    if (const auto prepared = m_options.beforeRun(); !prepared) {
+        co_return std::unexpected(prepared.error());
+    }
     CASTELLO_CO_TRY(ran, runInJournal(planned));
     outcome = ran;
     co_return outcome.isComplete();

@@ -14,6 +14,10 @@ struct DeployOptions
     bool allowsDataLoss = false;
     std::optional<Plan> confirmed {}; ///< a plan that the user has already seen and accepted
     bool runsEmptyPlan = false; ///< and verifies it, in the place of ending with NothingToDo
+    /// May refuse a proposal before the user is asked.
+    std::function<Result<void>(const Plan &)> check = [](const Plan &) { return Result<void>(); };
+    /// Called after the confirmation and before the first step; an error ends the operation.
+    std::function<Result<void>()> beforeRun = [] { return Result<void>(); };
 };
 
 /// Deploys or destroys a cluster.

@@ -67,6 +67,7 @@ QList<Step> creationsAt(const Plan &plan, const QString &provider)
 Async<Plan> planInFreePlaces(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
     const SitePointer site = cluster->site;
+    world->migrations = site->migrations;
     for (;;) {
         auto plan = planDeploy(site->castle, *world);
         if (!plan) {

@@ -132,6 +132,8 @@ Async<void> LabClient::furnish(LabFurniture furniture, std::stop_token stop) con
             {u"bridges"_s, QJsonArray::fromStringList(furniture.bridges)},
             {u"pools"_s, QJsonArray::fromStringList(furniture.pools)},
             {u"templates"_s, templates},
+            {u"devices"_s, QJsonArray::fromStringList(furniture.devices)},
+            {u"extensions"_s, QJsonArray::fromStringList(furniture.extensions)},
             {u"repositories"_s, QJsonArray::fromStringList(furniture.repositories)}},
         stop);
 }

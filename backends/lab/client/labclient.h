@@ -58,6 +58,8 @@ struct LabFurniture
     QList<LabTemplate> templates {}; ///< where the host has none of that name
     QStringList repositories {}; ///< remotes that its Git server shall have
     QJsonObject aws {}; ///< in place of hosts and the like: lab/shell/cloud.h
+    QStringList devices {}; ///< on every host: `pci/gpu`, once for each device
+    QStringList extensions {}; ///< that its Image Factory shall list
 };
 
 /// A VM of the lab, as its status tells.

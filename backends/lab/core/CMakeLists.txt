@@ -4,6 +4,7 @@ castello_add_library(castello_lab_core)
 target_sources(castello_lab_core PRIVATE
     access.cpp
     cloudinit.cpp
+    devices.cpp
     ec2/accountactions.cpp
     ec2/action.cpp
     ec2/balanceractions.cpp

@@ -95,6 +95,8 @@ public:
     QMap<QString, QString> vnets; ///< bridges of hosts that are vnets → their zone
     std::optional<QStringList> allowedTags; ///< `user-tag-access` with a list; none = free
     QStringList registeredTags;
+    /// Resource mappings: `pci/gpu` → the host of each of its devices.
+    QMap<QString, QStringList> mappings;
     std::map<int, Vm> vms; ///< pointers to its members stay valid
     /// Images that may be downloaded: the lab's factory. Empty answer = HTTP error from there.
     std::function<QString(const QString &url)> imageOf;

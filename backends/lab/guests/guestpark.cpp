@@ -377,7 +377,7 @@ void GuestPark::revertFailedBoots()
 
 std::optional<TalosImage> GuestPark::installedBy(const QString &installer) const
 {
-    static const QRegularExpression form(uR"(/(\w+)-installer/(\w+):(v[\w.-]+))"_s);
+    static const QRegularExpression form(uR"(/(\w+)-installer(?:-secureboot)?/(\w+):(v[\w.-]+))"_s);
     const auto match = form.match(installer);
     return m_images(
         u"%1/%2/%3-amd64.qcow2"_s.arg(match.captured(2), match.captured(3), match.captured(1)));

@@ -39,7 +39,9 @@ InstallerRun writeOtherSlot(GuestPark &park, TalosMachine &machine, const TalosI
 
 CallResult<void> pullImage(GuestPark &park, TalosMachine &machine, const QString &image)
 {
-    const bool isUnknown = image.contains(u"-installer/") && !park.installedBy(image);
+    const bool isUnknown
+        = (image.contains(u"-installer/") || image.contains(u"-installer-secureboot/"))
+        && !park.installedBy(image);
     const QString trouble
         = isUnknown ? image + u": not found"_s : pullTrouble(park, machine, image);
     if (!trouble.isEmpty() && !machine.session().pulled.contains(image)) {

@@ -363,6 +363,9 @@ QJsonObject LabShell::furnishWorld(const QJsonObject &request)
             return failed(error);
         }
     }
+    QStringList &extensions = m_universe->factory.furtherExtensions;
+    extensions += request[u"extensions"].toVariant().toStringList();
+    extensions.removeDuplicates();
     const QJsonObject aws = request[u"aws"].toObject();
     return done(
         !aws.isEmpty() ? m_universe->cloud.furnish(aws) : furnish(m_universe->world, request));

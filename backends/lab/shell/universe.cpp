@@ -120,6 +120,12 @@ QString furnish(World &world, const QJsonObject &request)
         for (const QJsonValue storage : request[u"storages"_s].toArray()) {
             addStorage(world, host, storage);
         }
+        const QStringList devices = strings(request[u"devices"_s]);
+        for (const QString &device : devices) {
+            if (world.mappings[device].count(name) < devices.count(device)) {
+                world.mappings[device].append(name);
+            }
+        }
     }
     for (const QString &pool : strings(request[u"pools"_s])) {
         world.pools[pool];
@@ -129,6 +135,7 @@ QString furnish(World &world, const QJsonObject &request)
                 u"VM.Clone"_s,
                 u"VM.Audit"_s,
                 u"VM.PowerMgmt"_s,
+                u"VM.Migrate"_s,
                 u"VM.Config.Disk"_s,
                 u"VM.Config.CPU"_s,
                 u"VM.Config.Memory"_s,
@@ -141,7 +148,7 @@ QString furnish(World &world, const QJsonObject &request)
                 u"Pool.Audit"_s});
     }
     grant(world, u"/sdn/zones/localnetwork"_s, {u"SDN.Use"_s, u"SDN.Audit"_s});
-    grant(world, u"/mapping"_s, {u"Mapping.Use"_s}); // custom CPU models
+    grant(world, u"/mapping"_s, {u"Mapping.Use"_s}); // devices and custom CPU models
     grant(world, u"/nodes"_s, {u"Sys.Audit"_s, u"Sys.AccessNetwork"_s});
     grantToTofu(world, u"/vms"_s, {u"VM.Config.Options"_s});
     for (const QJsonValue entry : request[u"templates"_s].toArray()) {

@@ -7,6 +7,8 @@
 #include "model/castle/machine.h"
 #include "model/providers/aws/awslayout.h"
 #include "model/providers/aws/instancetypes.h"
+#include "model/providers/proxmox/machinedevices.h"
+#include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
 
@@ -22,8 +24,7 @@ namespace {
 /// What the disk of a template holds in the lab: what the castle's machines need.
 QString labImageOf(const Castle &castle)
 {
-    return imagePath(schematicId(proxmoxSchematic(castle)), castle.versions.talos)
-        .section(u"/image/"_s, 1);
+    return proxmoxImage(castle).factoryPath().section(u"/image/"_s, 1);
 }
 
 QJsonObject awsFurnitureFor(const Castle &replica)
@@ -62,12 +63,17 @@ LabFurniture furnitureFor(const Castle &castle)
     if (castle.gitops.workloads) {
         furniture.repositories.append(castle.gitops.workloads->remote);
     }
+    furniture.extensions = castle.cluster.extensions;
+    for (const Group &group : castle.groups) {
+        furniture.extensions += group.extensions;
+    }
     if (castle.replica) {
         furniture.aws = awsFurnitureFor(castle);
         return furniture;
     }
 
     for (const Machine &machine : machinesOf(castle)) {
+        furniture.devices += devicesOf(machine);
         if (!furniture.hosts.contains(machine.host.host)) {
             furniture.hosts.append(machine.host.host);
         }
@@ -75,6 +81,11 @@ LabFurniture furnitureFor(const Castle &castle)
     for (const ProviderSettings &given : castle.providers) {
         const ProxmoxSettings &provider = proxmoxOf(given);
         furniture.storages.append({provider.diskStorage, {u"images"_s}});
+        for (const QString &storage : spaceByStorage(provider, machinesOf(castle)).keys()) {
+            if (storage != provider.diskStorage) {
+                furniture.storages.append({storage, {u"images"_s}});
+            }
+        }
         furniture.storages.append({provider.imageStorage, {u"import"_s, u"iso"_s}});
         furniture.bridges += provider.bridges.values();
         furniture.pools.append(provider.pool);

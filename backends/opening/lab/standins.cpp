@@ -28,6 +28,14 @@ QHash<QString, Secret> placeholdersFor(const Castle &castle)
             entries.insert(entry, Secret("rehearsal"));
         }
     }
+    for (const HelmChart &chart : castle.charts) {
+        if (!chart.credentials.isEmpty()) {
+            entries.insert(chart.credentials, login);
+        }
+    }
+    for (const QString &entry : referencedEntries(castle)) {
+        entries.insert(entry, Secret("rehearsal"));
+    }
     return entries;
 }
 

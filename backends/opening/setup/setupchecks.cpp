@@ -145,12 +145,15 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
                : Text::tr(
                      "Without a backup, losing this computer means losing the cluster's secrets."),
         {SetupFix::BackUpAgeKey}};
-    const bool hasAppSecrets = std::ranges::any_of(
-        site->castle.apps, [](const App &app) { return !app.secrets.isEmpty(); });
+    const bool hasAppSecrets = std::ranges::any_of(site->castle.apps,
+                                   [](const App &app) { return !app.secrets.isEmpty(); })
+        || std::ranges::any_of(site->castle.charts.keys(),
+            [&site](const QString &chart) { return !chartLogin(site->castle, chart).isEmpty(); });
     if (isOperator && hasAppSecrets && site->clusterRecipient.isEmpty()) {
         check.rows << SetupRow {Text::tr("Cluster key"),
             SetupState::ToDo,
-            Text::tr("The cluster needs its own age key to decrypt the applications' secrets."),
+            Text::tr("The cluster needs its own age key to decrypt the secrets of applications and "
+                     "charts."),
             {SetupFix::CreateClusterKey}};
     }
     co_return check;

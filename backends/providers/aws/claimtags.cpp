@@ -13,6 +13,7 @@ namespace {
 constexpr auto kMachineTag = "castello:machine"_L1;
 constexpr auto kMachineNameTag = "castello:machine-name"_L1;
 constexpr auto kConfigTag = "castello:config"_L1;
+constexpr auto kImageTag = "castello:image"_L1;
 constexpr auto kBornTag = "castello:born"_L1;
 constexpr auto kLeaseTag = "castello:lease"_L1; ///< holder, since, until
 constexpr auto kLeaseHolderTag = "castello:lease-who"_L1;
@@ -32,7 +33,7 @@ QString timeText(const QDateTime &time)
 Tags tagsOf(const OwnershipClaim &claim)
 {
     const auto &lease = claim.lease;
-    return {
+    Tags tags {
         {kCastleTag, uuidText(claim.castle)},
         {kCastleNameTag, claim.castleName},
         {kMachineTag, uuidText(claim.machine)},
@@ -47,6 +48,10 @@ Tags tagsOf(const OwnershipClaim &claim)
                   : QString()},
         {kLeaseHolderTag, lease ? lease->who : QString()},
     };
+    if (claim.managesImage) {
+        tags.insert(kImageTag, u"managed"_s);
+    }
+    return tags;
 }
 
 std::optional<OwnershipClaim> claimOf(const Tags &tags)
@@ -58,6 +63,7 @@ std::optional<OwnershipClaim> claimOf(const Tags &tags)
         QUuid(tags.value(kMachineTag)),
         tags.value(kMachineNameTag),
         tags.value(kConfigTag)};
+    claim.managesImage = tags.contains(kImageTag);
     if (!tags.value(kBornTag).isEmpty()) {
         claim.bornAt = timeOf(tags.value(kBornTag));
     }

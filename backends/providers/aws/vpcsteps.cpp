@@ -43,7 +43,7 @@ QList<IngressRule> wantedRules(const Tenancy &at, const OwnNetwork &seen, const 
         rules.append(IngressRule::tcp(kKubernetesApiPort, seen.balancerGroup(), kOwnRule));
     }
     for (const IngressPort &port : kIngressPorts) {
-        if (at.castle.components.traefik) {
+        if (at.castle.components.traefik && !at.castle.components.traefik->isBehindTunnel) {
             rules.append(isOfMachines ? IngressRule::tcp(port.inner, seen.balancerGroup(), kOwnRule)
                                       : IngressRule::tcp(port.outer, anywhere(), kOwnRule));
         }

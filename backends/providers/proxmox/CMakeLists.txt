@@ -16,6 +16,7 @@ target_sources(castello_proxmox PRIVATE
     openproxmox.cpp
     orphanedvolumes.cpp
     preflight/capacityrules.cpp
+    preflight/devicerules.cpp
     preflight/grants.cpp
     preflight/hostaddresses.cpp
     preflight/hostrules.cpp
@@ -32,6 +33,7 @@ target_sources(castello_proxmox PRIVATE
     proxmoxprovider.cpp
     stepattempts.cpp
     steps/createvm.cpp
+    steps/migratevm.cpp
     steps/proxmoxtasks.cpp
     steps/stepvm.cpp
     steps/vmsteps.cpp

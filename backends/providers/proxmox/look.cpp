@@ -118,24 +118,24 @@ Async<void> lookForImages(ProxmoxPointer cluster, ProviderWorld *world, std::sto
     CASTELLO_CO_TRY(ways, chooseImageWays(cluster, stop));
     world->imagePaths = ways;
     const bool isShared = world->sharedStorages.contains(cluster->settings.imageStorage);
+    QMap<QString, ImageState::Kind> seen; // by file
     for (const auto &[host, way] : ways.asKeyValueRange()) {
-        if (isShared && !world->hasImage.isEmpty()) {
-            world->hasImage.insert(host, world->hasImage.first());
-            if (!world->hostsReceivingImage.isEmpty()) {
+        for (const QString &owner : imageOwnersOn(cluster->castle, host)) {
+            const QString file = proxmoxImage(cluster->castle, way, owner).fileName();
+            if (!isShared || !seen.contains(file)) {
+                const auto image = co_await lookAtImage(cluster, host, file, copies, stop);
+                // Why else it is not told the preflight finds, with everything else that is
+                // missing.
+                if (!image && image.error().code == ErrorCode::Cancelled) {
+                    co_return std::unexpected(image.error());
+                }
+                seen.insert(file, image.value_or(ImageState()).kind);
+            }
+            if (seen.value(file) == ImageState::Kind::Whole) {
+                world->images[host].append(owner);
+            } else if (seen.value(file) == ImageState::Kind::Coming) {
                 world->hostsReceivingImage.append(host);
             }
-            continue;
-        }
-        const QString file
-            = imageFileName(proxmoxSchematic(cluster->castle), cluster->castle.versions.talos, way);
-        const auto image = co_await lookAtImage(cluster, host, file, copies, stop);
-        // Why else it is not told the preflight finds, with everything else that is missing.
-        if (!image && image.error().code == ErrorCode::Cancelled) {
-            co_return std::unexpected(image.error());
-        }
-        world->hasImage.insert(host, image && image->kind == ImageState::Kind::Whole);
-        if (image && image->kind == ImageState::Kind::Coming) {
-            world->hostsReceivingImage.append(host);
         }
     }
     co_return {};

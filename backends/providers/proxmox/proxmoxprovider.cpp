@@ -39,6 +39,8 @@ StepFunction functionOf(StepKind kind)
         return proxmox::configureVm;
     case StepKind::ResizeDisk:
         return proxmox::resizeDisk;
+    case StepKind::MigrateVm:
+        return proxmox::migrateVm;
     case StepKind::StartVm:
         return proxmox::startVm;
     case StepKind::EjectIso:
@@ -178,6 +180,12 @@ Async<QList<Diagnostic>> ProxmoxProvider::preflightChanges(
     QList<Machine> changed, std::stop_token stop) const
 {
     return checkChanges(m_cluster, std::move(changed), std::move(stop));
+}
+
+Async<QList<Diagnostic>> ProxmoxProvider::preflightMigrations(
+    QList<Machine> migrated, std::stop_token stop) const
+{
+    return checkMigrations(m_cluster, std::move(migrated), std::move(stop));
 }
 
 Async<QList<ObservedVm>> ProxmoxProvider::findHidden(

@@ -28,6 +28,8 @@ public:
         QList<Machine> created, std::stop_token stop) const override;
     [[nodiscard]] Async<QList<Diagnostic>> preflightChanges(
         QList<Machine> changed, std::stop_token stop) const override;
+    [[nodiscard]] Async<QList<Diagnostic>> preflightMigrations(
+        QList<Machine> migrated, std::stop_token stop) const override;
     [[nodiscard]] Async<QList<ObservedVm>> findHidden(
         QList<Step> created, std::stop_token stop) const override;
     [[nodiscard]] Async<StepResult> perform(

@@ -15,6 +15,7 @@ target_sources(castello_model PRIVATE
     gitversions.cpp
     imageupdates.cpp
     ingresscomponents.cpp
+    environmentpatch.cpp
     manifestfolder.cpp
     observability.cpp
     partlists.cpp

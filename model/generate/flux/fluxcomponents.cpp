@@ -92,12 +92,15 @@ FluxComponent ciliumComponent(const Castle &castle)
 /// The addresses that Cilium gives to services, and that every machine may answer for.
 FluxComponent ciliumPoolComponent(const Castle &castle, const QString &after)
 {
-    const AddressRange &range = castle.components.metallb->pool;
+
     YamlValue pool
         = kubernetesObject(u"cilium.io/v2"_s, u"CiliumLoadBalancerIPPool"_s, castle.name);
-    const YamlValue block = YamlValue::mapping(
-        {{u"start"_s, range.first().toString()}, {u"stop"_s, range.last().toString()}});
-    pool.insert(u"spec"_s, YamlValue::mapping({{u"blocks"_s, YamlValue::sequence({block})}}));
+    YamlValue blocks;
+    for (const AddressRange &range : castle.components.metallb->ranges()) {
+        blocks.append(YamlValue::mapping(
+            {{u"start"_s, range.first().toString()}, {u"stop"_s, range.last().toString()}}));
+    }
+    pool.insert(u"spec"_s, YamlValue::mapping({{u"blocks"_s, blocks}}));
     YamlValue policy
         = kubernetesObject(u"cilium.io/v2alpha1"_s, u"CiliumL2AnnouncementPolicy"_s, castle.name);
     policy.insert(u"spec"_s, YamlValue::mapping({{u"loadBalancerIPs"_s, true}}));
@@ -120,11 +123,12 @@ FluxComponent metalLbComponent(const Castle &castle)
 
     YamlValue pool
         = kubernetesObject(u"metallb.io/v1beta1"_s, u"IPAddressPool"_s, castle.name, space);
-    const AddressRange &range = castle.components.metallb->pool;
-    pool.insert(u"spec"_s,
-        YamlValue::mapping({{u"addresses"_s,
-            YamlValue::sequence(
-                {u"%1-%2"_s.arg(range.first().toString(), range.last().toString())})}}));
+
+    YamlValue addresses;
+    for (const AddressRange &range : castle.components.metallb->ranges()) {
+        addresses.append(u"%1-%2"_s.arg(range.first().toString(), range.last().toString()));
+    }
+    pool.insert(u"spec"_s, YamlValue::mapping({{u"addresses"_s, addresses}}));
     YamlValue advertisement
         = kubernetesObject(u"metallb.io/v1beta1"_s, u"L2Advertisement"_s, castle.name, space);
     advertisement.insert(

@@ -75,6 +75,9 @@ FluxPart chartPart(const Castle &castle, const QString &key, const QList<FluxPar
         part.after += castle.charts.contains(needed) ? QStringList {u"chart-"_s + needed}
                                                      : readyWith(needed, parts);
     }
+    if (const QString owner = namespaceOwner(castle, key); owner != key) {
+        part.after.append(u"chart-"_s + owner);
+    }
     part.after.removeDuplicates();
     return part;
 }

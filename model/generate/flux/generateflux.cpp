@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/generateflux.h"
 
+#include "model/generate/flux/environmentpatch.h"
 #include "model/generate/flux/fluxapps.h"
+#include "model/generate/flux/fluxcharts.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/imageupdates.h"
 #include "model/generate/flux/renovate.h"
+#include "model/generate/proxy.h"
 #include "model/yaml/yamlemitter.h"
+#include "model/yaml/yamlpath.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -67,8 +71,12 @@ void addFluxSystem(Tree &tree, const Castle &castle, const FluxOptions &options)
     const QString folder = fluxSystemFolder(castle) + u'/';
     const QString sync = u"gotk-sync.yaml"_s;
     tree.add(folder + sync, emitYamlDocuments(fluxSyncObjects(castle)));
-    tree.add(
-        folder + u"kustomization.yaml"_s, emitYaml(kustomizationFile({kFluxManifestName, sync})));
+    YamlValue kustomization = kustomizationFile({kFluxManifestName, sync});
+    if (!castle.cluster.proxy.isEmpty()) {
+        kustomization.insert(
+            u"patches"_s, YamlValue::sequence({environmentPatch(proxyVariables(castle))}));
+    }
+    tree.add(folder + u"kustomization.yaml"_s, emitYaml(kustomization));
 }
 
 void addFolder(Tree &tree, const Castle &castle, const FluxPart &part, const FluxOptions &options)
@@ -84,6 +92,11 @@ void addFolder(Tree &tree, const Castle &castle, const FluxPart &part, const Flu
     if (!secret.isEmpty()) {
         tree.add(appSecretFile(castle, name), secret);
         resources.append(appSecretFile(castle, name).section(u'/', -1));
+    }
+    const QString chart = part.name.startsWith(u"chart-") ? part.chart.name : QString();
+    if (const QByteArray login = options.chartLogins.value(chart); !login.isEmpty()) {
+        tree.add(chartLoginFile(castle, chart), login);
+        resources.append(chartLoginFile(castle, chart).section(u'/', -1));
     }
     tree.add(part.path + u"/kustomization.yaml"_s, {kustomizationFile(resources)});
 }

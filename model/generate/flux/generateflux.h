@@ -17,6 +17,7 @@ struct FluxOptions
     bool configuresRenovate = true; ///< not where people have a configuration of their own
     /// The SOPS file of each application with secrets. Only a deploy has them.
     QMap<QString, QByteArray> appSecrets {};
+    QMap<QString, QByteArray> chartLogins {}; ///< the same for charts with a login
 };
 
 /// Whether the castle's workloads come from Git.

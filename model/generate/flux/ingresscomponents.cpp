@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/ingresscomponents.h"
 
+#include "model/generate/proxy.h"
 #include "model/providers/porting.h"
 #include "model/providers/talosplatform.h"
 #include "model/yaml/yamlpath.h"
@@ -63,8 +64,11 @@ YamlValue gatewayListeners(const Components &has)
     return listeners;
 }
 
-YamlValue traefikValues(const Castle &castle)
+YamlValue traefikService(const Castle &castle)
 {
+    if (castle.components.traefik->isBehindTunnel) {
+        return YamlValue::mapping({{u"spec"_s, YamlValue::mapping({{u"type"_s, u"ClusterIP"_s}})}});
+    }
     const bool hasCilium = castle.cluster.cni == Cni::Cilium;
     YamlValue service = YamlValue::mapping({{u"spec"_s,
         YamlValue::mapping({
@@ -72,14 +76,28 @@ YamlValue traefikValues(const Castle &castle)
             // Keeps the clients' addresses; Cilium may answer for a machine that has no Traefik.
             {u"externalTrafficPolicy"_s, hasCilium ? u"Cluster"_s : u"Local"_s},
         })}});
+    const auto ipv6Pool = castle.components.metallb.value_or(MetalLb()).ipv6Pool;
+    if (ipv6Pool) {
+        service = *withYamlValue(service, {u"spec"_s, u"ipFamilyPolicy"_s}, u"PreferDualStack"_s);
+    }
     if (const auto &address = castle.components.traefik->address) {
+        // A dual-stack Service must request an address of each family, or none.
+        const QString requested
+            = address->toString() + (ipv6Pool ? u',' + ipv6Pool->first().toString() : QString());
         service.insert(u"annotations"_s,
             YamlValue::mapping(
                 {{hasCilium ? u"lbipam.cilium.io/ips"_s : u"metallb.io/loadBalancerIPs"_s,
-                    address->toString()}}));
+                    requested}}));
     }
-    YamlValue values = YamlValue::mapping({{u"service"_s, service}});
-    if (hasProviderBalancer(castle)) { // which goes to any machine that runs workloads
+    return service;
+}
+
+YamlValue traefikValues(const Castle &castle)
+{
+    const bool isBehindTunnel = castle.components.traefik->isBehindTunnel;
+    YamlValue values = YamlValue::mapping({{u"service"_s, traefikService(castle)}});
+    if (hasProviderBalancer(castle)
+        && !isBehindTunnel) { // which goes to any machine that runs workloads
         values = *withYamlValue(
             values, {u"service"_s, u"spec"_s}, YamlValue::mapping({{u"type"_s, u"NodePort"_s}}));
         for (const IngressPort &port : kIngressPorts) {
@@ -89,7 +107,8 @@ YamlValue traefikValues(const Castle &castle)
         }
     }
     // Without certificates HTTPS is a warning in the browser, which remembers a permanent redirect.
-    if (const auto &certificates = castle.components.certManager) {
+    // A tunnel ends TLS itself, and would follow the redirect in a loop.
+    if (const auto &certificates = castle.components.certManager; certificates && !isBehindTunnel) {
         values = *withYamlValue(values,
             u"ports.web.http.redirections.entryPoint"_s.split(u'.'),
             YamlValue::mapping({
@@ -157,6 +176,9 @@ FluxComponent certManagerComponent(const Castle &castle)
         // It looks for its own record first, which a router that answers for the domain never has.
         values.insert(u"dns01RecursiveNameservers"_s, u"1.1.1.1:53,9.9.9.9:53"_s);
         values.insert(u"dns01RecursiveNameserversOnly"_s, true);
+    }
+    for (const auto &[name, value] : proxyEnvironment(castle).asKeyValueRange()) {
+        values.insert(name, value);
     }
     const Chart chart = chartOf(castle, Product::CertManager);
     FluxComponent component

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/manifestfolder.h"
 
+#include "model/generate/flux/environmentpatch.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
@@ -68,7 +69,14 @@ void FolderReader::readListed(const QString &file, const QString &prefix)
     static const QRegularExpression remote(uR"(://|\Agit@|\Agithub\.com/)"_s);
     const YamlValue listing = documentsOf(file).value(0);
     const qsizetype first = content.manifests.size();
+    const YamlValue *patches = listing.find(u"patches");
+    const auto variables = patches != nullptr && patches->items().size() == 1
+        ? variablesOfPatch(patches->items().first())
+        : std::nullopt;
     for (const YamlValue::Entry &entry : listing.entries()) {
+        if (variables && entry.key == u"patches") {
+            continue;
+        }
         if (entry.key != u"apiVersion" && entry.key != u"kind" && entry.key != u"resources") {
             content.faults.append(
                 {FolderFault::Kind::NotKnown, entry.key, file, entry.keyPosition.line});
@@ -84,6 +92,9 @@ void FolderReader::readListed(const QString &file, const QString &prefix)
                 read(QDir::cleanPath(prefix + resource.text()), file, line);
             }
         }
+    }
+    for (qsizetype i = first; variables && i < content.manifests.size(); ++i) {
+        content.manifests[i].object = withEnvironment(content.manifests[i].object, *variables);
     }
     const YamlValue *space = listing.find(u"namespace");
     for (qsizetype i = first; space != nullptr && i < content.manifests.size(); ++i) {

@@ -4,6 +4,7 @@
 
 #include "model/castle/groupnetworks.h"
 #include "model/generate/cilium.h"
+#include "model/generate/proxy.h"
 #include "model/generate/storagemachines.h"
 #include "model/generate/talos/schematic.h"
 #include "model/providers/providerkind.h"
@@ -86,6 +87,23 @@ void addIpv6(TalosSettings &settings, const Castle &castle, const Machine &machi
     }
 }
 
+void addTopology(TalosSettings &settings, const Castle &castle, const Machine &machine)
+{
+    const QString zone = u"topology.kubernetes.io/zone"_s;
+    if (castle.cluster.hasZoneLabels && !settings.labels.contains(zone)) {
+        const auto title = kindAt(castle, machine.host).hostTitle;
+        settings.labels.insert(zone,
+            title ? title(castle.providers.value(machine.host.provider), machine.host.host)
+                  : machine.host.host);
+    }
+    for (const MachineInterface &interface : machine.interfaces) {
+        if (castle.components.longhorn
+            && interface.network == castle.components.longhorn->network) {
+            settings.annotations.insert(kFlannelAddressAnnotation, interface.address.toString());
+        }
+    }
+}
+
 /// Data disks are attached in the order of their names.
 void addVolumes(TalosSettings &settings, const Castle &castle, const Machine &machine)
 {
@@ -95,8 +113,12 @@ void addVolumes(TalosSettings &settings, const Castle &castle, const Machine &ma
         }) > 1;
     };
     const QString link = kindAt(castle, machine.host).platform.dataDiskLink;
+    int slot = 0;
     for (auto it = machine.dataDisks.cbegin(); it != machine.dataDisks.cend(); ++it) {
-        const int slot = int(settings.volumes.size()) + 1;
+        ++slot;
+        if (machine.diskOptions.value(it.key()).format == DiskFormat::None) {
+            continue;
+        }
         settings.volumes.append({it.key(),
             slot,
             it.value(),
@@ -150,15 +172,18 @@ TalosSettings talosSettings(
     settings.addressSubnets = addressSubnets(castle, machine);
     addVolumes(settings, castle, machine);
     settings.diskEncryption = castle.cluster.diskEncryption;
+    settings.kernelModules = castle.cluster.kernelModules;
     if (const Group *group = castle.findGroup(machine.groupKey)) {
         settings.labels = group->labels;
         settings.taints = group->taints;
+        settings.kernelModules += group->kernelModules;
     }
     if (isStorageMachine(castle, machine) && !settings.labels.contains(kStorageLabel)) {
         settings.labels.insert(kStorageLabel, u"true"_s);
     }
     settings.sysctls = castle.cluster.sysctls;
-    settings.kernelModules = castle.cluster.kernelModules;
+    settings.environment = proxyEnvironment(castle);
+    addTopology(settings, castle, machine);
     settings.kernelModules.removeDuplicates();
     for (const auto &[registry, url] : castle.cluster.registryMirrors.asKeyValueRange()) {
         settings.registryMirrors.insert(registry, {url});
@@ -179,7 +204,7 @@ TalosSettings talosSettings(
         settings.labels.insert(kMachineLabel, machine.id.toString());
     }
     settings.installSlot = platform.installDisk;
-    settings.installerImage = installerImage(castle, platform, castle.versions.talos);
+    settings.installerImage = installerImage(castle, machine, castle.versions.talos);
     return settings;
 }
 

@@ -122,6 +122,9 @@ YamlValue machineSection(
         machine.insert(u"systemDiskEncryption"_s, encryptionSection(settings));
     }
     machine.insert(u"install"_s, installSection(settings, contract));
+    if (!settings.environment.isEmpty()) {
+        machine.insert(u"env"_s, textMapping(settings.environment));
+    }
     if (!settings.sysctls.isEmpty()) {
         machine.insert(u"sysctls"_s, textMapping(settings.sysctls));
     }
@@ -135,6 +138,9 @@ YamlValue machineSection(
     }
     if (!labels.isEmpty()) {
         machine.insert(u"nodeLabels"_s, textMapping(labels));
+    }
+    if (!settings.annotations.isEmpty()) {
+        machine.insert(u"nodeAnnotations"_s, textMapping(settings.annotations));
     }
     if (isControlPlane && !settings.taints.isEmpty()) {
         machine.insert(u"nodeTaints"_s, textMapping(settings.taints));

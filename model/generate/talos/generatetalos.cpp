@@ -27,6 +27,7 @@ Result<QList<GeneratedFile>> generateTalos(const Castle &castle,
             canonicalText(schematicOf(castle, kind->platform)),
             Sensitivity::Public});
     }
+    files += groupSchematicFiles(castle);
     QList<IpAddress> endpoints;
     for (const Machine &machine : machinesOf(castle)) {
         auto config = generateMachineConfig(

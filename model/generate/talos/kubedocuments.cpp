@@ -73,6 +73,9 @@ YamlValue kubernetesNode(const TalosSettings &settings)
     if (!labels.isEmpty()) {
         document.insert(u"labels"_s, textMapping(labels));
     }
+    if (!settings.annotations.isEmpty()) {
+        document.insert(u"annotations"_s, textMapping(settings.annotations));
+    }
     if (!taints.isEmpty()) {
         document.insert(u"taints"_s, textMapping(taints));
     }
@@ -255,6 +258,10 @@ QList<YamlValue> machineDocuments(
     if (!settings.sysctls.isEmpty()) {
         documents.append(
             documentWith(u"SysctlConfig"_s, {{u"params"_s, textMapping(settings.sysctls)}}));
+    }
+    if (!settings.environment.isEmpty()) {
+        documents.append(documentWith(
+            u"EnvironmentConfig"_s, {{u"variables"_s, textMapping(settings.environment)}}));
     }
     for (const QString &module : settings.kernelModules) {
         documents.append(talosDocument(u"KernelModuleConfig"_s, module));

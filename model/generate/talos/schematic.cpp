@@ -3,9 +3,11 @@
 #include "model/generate/talos/schematic.h"
 
 #include "model/generate/talos/talosdocument.h"
+#include "model/providers/providerkind.h"
 #include "model/yaml/yamlemitter.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
 
 namespace castello {
 
@@ -50,12 +52,26 @@ YamlValue secureBootOf(const Schematic &schematic)
     return value;
 }
 
+/// The ID is a hash of the text that go-yaml writes. Unlike our emitter, go-yaml does not quote
+/// "-console", so such an argument is passed as a number, whose text is written verbatim.
+YamlValue kernelArgsOf(const QStringList &arguments)
+{
+    static const QRegularExpression removal(uR"(\A-[A-Za-z][!-~]*(?<!:)\z)"_s);
+    YamlValue list = YamlValue::sequence();
+    for (const QString &argument : arguments) {
+        list.append(removal.match(argument).hasMatch()
+                ? YamlValue::number(YamlValue::Kind::Float, argument)
+                : YamlValue(argument));
+    }
+    return list;
+}
+
 YamlValue customizationOf(const Schematic &schematic)
 {
     YamlValue value = YamlValue::mapping();
     insertText(value, u"embeddedMachineConfiguration"_s, schematic.embeddedMachineConfiguration);
     if (!schematic.extraKernelArgs.isEmpty()) {
-        value.insert(u"extraKernelArgs"_s, textSequence(schematic.extraKernelArgs));
+        value.insert(u"extraKernelArgs"_s, kernelArgsOf(schematic.extraKernelArgs));
     }
     if (!schematic.meta.isEmpty()) {
         value.insert(u"meta"_s, metaOf(schematic.meta));
@@ -78,16 +94,56 @@ YamlValue customizationOf(const Schematic &schematic)
 
 } // namespace
 
-Schematic schematicOf(const Castle &castle, const TalosPlatform &platform)
+QStringList componentExtensions(const Castle &castle)
+{
+    return castle.components.longhorn
+        ? QStringList {u"siderolabs/iscsi-tools"_s, u"siderolabs/util-linux-tools"_s}
+        : QStringList();
+}
+
+Schematic schematicOf(const Castle &castle, const TalosPlatform &platform, const QString &group)
 {
     Schematic schematic;
-    schematic.officialExtensions = platform.extensions;
-    if (castle.components.longhorn) {
-        schematic.officialExtensions
-            += QStringList {u"siderolabs/iscsi-tools"_s, u"siderolabs/util-linux-tools"_s};
+    schematic.officialExtensions
+        = platform.extensions + componentExtensions(castle) + castle.cluster.extensions;
+    schematic.extraKernelArgs = castle.cluster.kernelArgs;
+    if (const Group *own = castle.findGroup(group)) {
+        schematic.officialExtensions += own->extensions;
+        schematic.extraKernelArgs += own->kernelArgs;
     }
     schematic.officialExtensions.sort();
+    schematic.officialExtensions.removeDuplicates();
     return schematic;
+}
+
+Schematic schematicOf(const Castle &castle, const Machine &machine)
+{
+    return schematicOf(castle, kindAt(castle, machine.host).platform, machine.groupKey);
+}
+
+bool hasCustomImage(const Castle &castle, const QString &group)
+{
+    const auto isCustom = [](const auto &owner) {
+        return !owner.extensions.isEmpty() || !owner.kernelArgs.isEmpty();
+    };
+    const Group *own = castle.findGroup(group);
+    return isCustom(castle.cluster) || (own != nullptr && isCustom(*own));
+}
+
+QString imageOwner(const Castle &castle, const QString &group)
+{
+    const auto imageOf = [&castle](const QString &key) {
+        const Group *own = castle.findGroup(key);
+        return std::pair(schematicOf(castle, kindsOf(castle).first()->platform, key),
+            own != nullptr && own->hasSecureBoot);
+    };
+    const auto image = imageOf(group);
+    if (image == imageOf({})) {
+        return {};
+    }
+    return std::ranges::find_if(castle.groups, [&](const Group &other) {
+        return imageOf(other.key) == image;
+    })->key;
 }
 
 QByteArray canonicalText(const Schematic &schematic)
@@ -107,14 +163,28 @@ QString schematicId(const Schematic &schematic)
         QCryptographicHash::hash(canonicalText(schematic), QCryptographicHash::Sha256).toHex());
 }
 
-QString installerImage(const Castle &castle, const TalosPlatform &platform, const QString &version)
+QString installerImage(const Castle &castle, const Machine &machine, const QString &version)
 {
-    return u"%1/%2-installer/%3:%4"_s.arg(castle.sources.imageFactory.isEmpty()
+    return u"%1/%2-installer%3/%4:%5"_s.arg(castle.sources.imageFactory.isEmpty()
             ? QString(kFactory)
             : serverOf(castle.sources.imageFactory),
-        platform.name,
-        schematicId(schematicOf(castle, platform)),
+        kindAt(castle, machine.host).platform.name,
+        machine.hasSecureBoot ? u"-secureboot"_s : QString(),
+        schematicId(schematicOf(castle, machine)),
         version);
+}
+
+QList<GeneratedFile> groupSchematicFiles(const Castle &castle)
+{
+    QList<GeneratedFile> files;
+    for (const Group &group : castle.groups) {
+        if (!group.extensions.isEmpty() || !group.kernelArgs.isEmpty()) {
+            files.append({u"talos/schematics/%1.yaml"_s.arg(group.key),
+                canonicalText(schematicOf(castle, kindsOf(castle).first()->platform, group.key)),
+                Sensitivity::Public});
+        }
+    }
+    return files;
 }
 
 } // namespace castello

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "model/castle/castle.h"
+#include "model/castle/machine.h"
+#include "model/generate/generatedfile.h"
 #include "model/providers/talosplatform.h"
 #include "model/yaml/yamlvalue.h"
 
@@ -42,9 +44,20 @@ struct Schematic
     friend bool operator==(const Schematic &, const Schematic &) = default;
 };
 
-/// What the castle's machines need: the platform's extensions, and Longhorn's tools when it has
-/// Longhorn.
-[[nodiscard]] Schematic schematicOf(const Castle &castle, const TalosPlatform &platform);
+/// The extensions that the castle's components need on every machine.
+[[nodiscard]] QStringList componentExtensions(const Castle &castle);
+
+/// Those, and what the platform, the cluster and the group with this key add.
+[[nodiscard]] Schematic schematicOf(
+    const Castle &castle, const TalosPlatform &platform, const QString &group = {});
+[[nodiscard]] Schematic schematicOf(const Castle &castle, const Machine &machine);
+
+/// Whether the user chose extensions or kernel arguments for the group's machines.
+[[nodiscard]] bool hasCustomImage(const Castle &castle, const QString &group);
+
+/// The key of the first group that has the same image as this group; empty for the image of the
+/// cluster.
+[[nodiscard]] QString imageOwner(const Castle &castle, const QString &group);
 
 /// The text whose hash is the id: Go's YAML, empty members left out.
 [[nodiscard]] QByteArray canonicalText(const Schematic &schematic);
@@ -56,6 +69,9 @@ struct Schematic
 /// Reference of the installer that later upgrades start from; of the same platform as the image, or
 /// the machine loses its network at the next boot (siderolabs/talos issue 10949).
 [[nodiscard]] QString installerImage(
-    const Castle &castle, const TalosPlatform &platform, const QString &version);
+    const Castle &castle, const Machine &machine, const QString &version);
+
+/// `talos/schematics/GROUP.yaml` for each group with extensions or kernel arguments of its own.
+[[nodiscard]] QList<GeneratedFile> groupSchematicFiles(const Castle &castle);
 
 } // namespace castello

@@ -55,6 +55,11 @@ struct KubeletMount
 /// `HOST[:PORT]` → `USER:PASSWORD`
 using RegistryLogins = QMap<QString, Secret>;
 
+/// Selects the interface of flannel's tunnels when flannel starts. Source: flannel 0.26,
+/// Documentation/kubernetes.md.
+inline constexpr QLatin1StringView kFlannelAddressAnnotation {
+    "flannel.alpha.coreos.com/node-public-ip"};
+
 struct TalosSettings
 {
     MachineRole role = MachineRole::ControlPlane;
@@ -93,6 +98,8 @@ struct TalosSettings
     QStringList kubeletDns;
     QMap<QString, QString> labels; ///< of the Kubernetes node, besides Talos's own
     QMap<QString, QString> taints; ///< key → `VALUE:EFFECT` or `EFFECT`
+    QMap<QString, QString> annotations;
+    QMap<QString, QString> environment;
     QMap<QString, QString> sysctls;
     QStringList kernelModules;
     QMap<QString, QStringList> registryMirrors; ///< registry → URLs that are asked instead

@@ -23,10 +23,14 @@ QString diskSelector(const VolumeSettings &volume)
 
 YamlValue encryption(const QString &source)
 {
-    const YamlValue key = source == kKeyOfMachine
-        ? YamlValue::mapping({{u"slot"_s, 0}, {u"nodeID"_s, YamlValue::mapping()}})
-        : YamlValue::mapping(
-              {{u"slot"_s, 0}, {u"kms"_s, YamlValue::mapping({{u"endpoint"_s, source}})}});
+    YamlValue key = YamlValue::mapping({{u"slot"_s, 0}});
+    if (source == kKeyOfMachine) {
+        key.insert(source, YamlValue::mapping());
+    } else if (source == kKeyOfTpm) {
+        key.insert(source, YamlValue::mapping({{u"checkSecurebootStatusOnEnroll"_s, true}}));
+    } else {
+        key.insert(u"kms"_s, YamlValue::mapping({{u"endpoint"_s, source}}));
+    }
     return YamlValue::mapping(
         {{u"provider"_s, u"luks2"_s}, {u"keys"_s, YamlValue::sequence({key})}});
 }

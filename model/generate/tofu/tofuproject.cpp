@@ -143,6 +143,15 @@ void addTalosFiles(const TofuInput &input, TofuProject &project)
     if (castle.cluster.cni == Cni::Cilium) {
         project.files.append({u"talos/cilium.yaml"_s, emitYamlDocuments(ciliumInstaller(castle))});
     }
+    project.files += groupSchematicFiles(castle);
+    if (!input.patchSecrets.isEmpty()) {
+        YamlValue values;
+        for (const auto &[entry, value] : input.patchSecrets.asKeyValueRange()) {
+            values.insert(entry, revealed(value));
+        }
+        project.files.append(
+            {u"talos/patch-secrets.yaml"_s, emitYaml(values), Sensitivity::Secret});
+    }
     if (!input.logins.isEmpty()) {
         project.files.append(loginsFile(input.logins));
     }
@@ -197,6 +206,10 @@ Result<QList<GeneratedFile>> generateTofu(const TofuInput &input)
     }
     project.variables = tofuVariablesOf(*document);
     addGroupFacts(castle, project);
+    if (const QString network = castle.components.longhorn.value_or(Longhorn()).network;
+        !network.isEmpty()) {
+        project.set({u"cluster"_s, u"pod_traffic_network"_s}, network);
+    }
     const YamlValue makers = addLivingMachines(input, project);
     for (const ProviderKind *kind : kindsOf(castle)) {
         kind->addToTofu(input, project);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/castle/secretreferences.h"
 #include "model/generate/generatedfile.h"
 #include "model/generate/talos/talossettings.h"
 #include "model/plan/observed.h"
@@ -29,6 +30,7 @@ struct TofuInput
     RegistryLogins logins {};
     std::optional<LabServerUrls> lab {};
     QStringList extraSans {}; ///< in the lab; as TalosOptions::extraSans
+    PatchSecrets patchSecrets {};
 };
 
 /// While it is put together.

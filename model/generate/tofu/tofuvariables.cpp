@@ -4,6 +4,7 @@
 
 #include "model/castle/castlegrammar.h"
 #include "model/providers/providerkind.h"
+#include "model/yaml/yamlpath.h"
 
 #include <QRegularExpression>
 
@@ -22,6 +23,9 @@ constexpr auto kOmissions = std::to_array<TofuOmission>({
      "components apps charts sources.charts sources.fluxReleases",
         "the workloads repository. Machines have of it `longhorn` in their groups, and the "
         "extensions of `talos/schematic.yaml`"},
+    {"cluster.extensions cluster.kernelArgs groups.*.extensions groups.*.kernelArgs",
+        "`talos/schematic.yaml` and `talos/schematics/`. Running machines get a new schematic by "
+        "`talosctl upgrade`"},
     {"gitops", "nowhere: Git and Flux are left alone"},
     {"cluster.etcdSnapshotInterval", "nowhere: take them with `talosctl etcd snapshot`"},
     {"networks.*.dhcpRange", "nowhere: keep the groups' addresses out of it"},
@@ -37,6 +41,7 @@ constexpr auto kOmissions = std::to_array<TofuOmission>({
 /// What the project works out beforehand, and no castle says.
 const QStringList kDerived {u"found"_s,
     u"rehearsal"_s,
+    u"cluster.podTrafficNetwork"_s,
     u"groups.*.cards"_s,
     u"groups.*.diskSlots"_s,
     u"groups.*.longhorn"_s};
@@ -63,6 +68,7 @@ bool hasOwnKeys(const QStringList &path)
         u"providers.*.bridges"_s,
         u"groups.*.addresses"_s,
         u"groups.*.dataDisks"_s,
+        u"groups.*.diskOptions"_s,
         u"groups.*.labels"_s,
         u"groups.*.taints"_s,
         u"groups.*.machines"_s};
@@ -81,6 +87,40 @@ QString camelCase(QString key)
         key.replace(gap, 2, key.mid(gap + 1, 1).toUpper());
     }
     return key;
+}
+
+YamlValue mappingAt(const YamlValue &parent, const QString &key)
+{
+    const YamlValue *found = parent.find(key);
+    return found != nullptr && found->isMapping() ? *found : YamlValue::mapping();
+}
+
+/// The values of a map in HCL have one type, so the long form of a disk is split in two.
+YamlValue withDiskOptionsApart(YamlValue group)
+{
+    const YamlValue disks = mappingAt(group, u"data_disks"_s);
+    for (YamlValue::Entry disk : disks.entries()) {
+        if (const YamlValue *size = disk.value.find(u"size")) {
+            group = *withYamlValue(group, {u"data_disks"_s, disk.key}, *size);
+            disk.value.remove(u"size");
+            group = *withYamlValue(group, {u"disk_options"_s, disk.key}, disk.value);
+        }
+    }
+    return group;
+}
+
+YamlValue withDiskOptionsJoined(YamlValue group)
+{
+    const YamlValue options = mappingAt(group, u"diskOptions"_s);
+    group.remove(u"diskOptions");
+    for (YamlValue::Entry disk : options.entries()) {
+        if (const YamlValue *size = group.find(u"dataDisks", disk.key);
+            size && disk.value.isMapping()) {
+            disk.value.insert(u"size"_s, *size);
+            group = *withYamlValue(group, {u"dataDisks"_s, disk.key}, disk.value);
+        }
+    }
+    return group;
 }
 
 enum class Towards { Variables, Document };
@@ -110,13 +150,10 @@ YamlValue translated(
                 translated(entry.value, inner, towards, dropped));
         }
     }
+    if (isAmong(path, {u"groups.*"_s})) {
+        return isExport ? withDiskOptionsApart(mapping) : withDiskOptionsJoined(mapping);
+    }
     return mapping;
-}
-
-YamlValue mappingAt(const YamlValue &parent, const QString &key)
-{
-    const YamlValue *found = parent.find(key);
-    return found != nullptr && found->isMapping() ? *found : YamlValue::mapping();
 }
 
 } // namespace

@@ -187,6 +187,10 @@ Castle assembleCastle(FoundCluster &found, const QStringList &addedCertificateNa
     Assembly assembly {found, found.machines(), addedCertificateNames};
     for (FoundMachine &machine : assembly.machines) {
         correctNumbers(machine, found.report);
+        machine.image = machine.image.value_or(found.image);
+        if (!found.told(Fact::Longhorn).text.isEmpty()) {
+            machine.image->extensions.removeAll(u"siderolabs/util-linux-tools"_s);
+        }
     }
     guessRoles(assembly.machines);
     settleSettings(assembly);
@@ -194,6 +198,8 @@ Castle assembleCastle(FoundCluster &found, const QStringList &addedCertificateNa
     settleProvider(assembly);
     settleGroups(assembly);
     settleEndpoint(assembly);
+    settleOtherNetworks(assembly);
+    settleHardware(assembly);
     settleLonghorn(assembly);
     settlePatches(assembly);
     recordMachines(assembly);

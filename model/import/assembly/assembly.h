@@ -30,6 +30,8 @@ void settleNetworks(Assembly &assembly);
 void settleProvider(Assembly &assembly);
 void settleGroups(Assembly &assembly);
 void settleEndpoint(Assembly &assembly); ///< and the addresses of machines that had none
+void settleOtherNetworks(Assembly &assembly); ///< and IPv6
+void settleHardware(Assembly &assembly); ///< images, devices and storages
 void settleLonghorn(Assembly &assembly);
 void settlePatches(Assembly &assembly); ///< and the contract
 

@@ -143,6 +143,11 @@ private:
             machine.address ? m_assembly.networks.at(index) : u"~"_s,
             stemOfName(machine.name),
             machine.cpuType};
+        parts << machine.image->extensions << machine.image->kernelArgs << machine.storage
+              << machine.dataStorages << QString::number(int(machine.hasSecureBoot));
+        for (const FoundAddress &other : machine.otherNetworks) {
+            parts << other.network().toString();
+        }
         parts += machine.taints.keys() + machine.taints.values() + m_disks.at(index).keys();
         std::ranges::transform(m_disks.at(index), std::back_inserter(parts), &Mebibytes::toString);
         return parts.join(u'\n');
@@ -286,7 +291,8 @@ private:
             return other.proxmox.vmids.first <= own.last && own.first <= other.proxmox.vmids.last;
         });
         group.proxmox.vmids = lowest > 0 && isFree ? own : VmidRange();
-        fitVmids(m_castle, group, GroupEdit::Scaled);
+        fitVmids(
+            m_castle, group, group.proxmox.vmids.isSet() ? GroupEdit::Scaled : GroupEdit::Added);
         if (at(most).vmid > 0 && (first == 0 || !isFree)) {
             m_assembly.found.report.leaveOut(at(most).place,
                 group.key + u".vmids"_s,

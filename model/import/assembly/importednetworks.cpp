@@ -47,6 +47,13 @@ Cidr likelyNetwork(const IpAddress &address, const QList<std::optional<IpAddress
             --length;
         }
     }
+    const auto hasUnusableAddress = [&](const Cidr &cidr) {
+        const auto used = neighbours + QList {std::optional(address)};
+        return used.contains(cidr.network()) || used.contains(cidr.lastAddress());
+    };
+    while (length > 8 && hasUnusableAddress(Cidr::around(address, length))) {
+        --length;
+    }
     return Cidr::around(address, length);
 }
 
@@ -241,6 +248,13 @@ void settleNetworks(Assembly &assembly)
     }
     for (const QString &key : std::as_const(assumed)) {
         assumeGateway(assembly, key);
+    }
+    for (const auto &[key, network] : castle.networks.asKeyValueRange()) {
+        if (!network.gateway) {
+            assembly.assume(u"networks.%1.gateway"_s.arg(key),
+                {},
+                ImportText::tr("no gateway is known; write the address of your router"));
+        }
     }
     tellOfSmallerMtu(assembly);
 }

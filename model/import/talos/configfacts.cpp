@@ -5,6 +5,7 @@
 #include "model/import/talos/linkfacts.h"
 #include "model/providers/proxmox/talosimage.h"
 #include "model/validate/patchsecrets.h"
+#include "model/versions/extensions.h"
 
 #include <QRegularExpression>
 
@@ -80,15 +81,19 @@ QString tagOf(const QString &image)
                                          : image;
 }
 
-void takeVersions(const Config &config, FoundCluster &found)
+void takeVersions(FoundMachine &machine, FoundCluster &found)
 {
+    const Config &config = machine.config;
     const ForeignValue installer = lastSaid(
         config, {u"machine.install.image", u"UnattendedInstallConfig", u"installer.image"});
     found.tell(Fact::Talos, installer, tagOf(installer.text()));
     takeSchematicId(installer, installer.text().section(u'/', -1).section(u':', 0, 0), found);
     for (const ForeignValue &extension : allItems(config, {u"machine.install.extensions"})) {
-        takeExtension(extension[u"image"], found);
+        takeExtension(
+            extension[u"image"], machine.image ? *machine.image : machine.image.emplace(), found);
     }
+    machine.hasSecureBoot
+        = machine.hasSecureBoot || installer.text().contains(u"installer-secureboot/");
     static const QRegularExpression ofFactory(
         uR"(\A([^/]+)/(?:\w+-)?installer[\w-]*/[0-9a-f]{64}[:@])"_s);
     if (const QString server = ofFactory.match(installer.text()).captured(1);
@@ -113,7 +118,10 @@ void takeSubnet(const ForeignValue &list, Fact fact, FoundCluster &found)
 {
     const QList<ForeignValue> subnets = list.items();
     found.tell(fact, subnets.value(0));
-    if (subnets.size() > 1) {
+    if (subnets.size() > 1 && subnets.at(1).text().contains(u':')) {
+        found.tell(
+            fact == Fact::PodSubnet ? Fact::PodSubnetIpv6 : Fact::ServiceSubnetIpv6, subnets.at(1));
+    } else if (subnets.size() > 1) {
         found.leaveOut(subnets.at(1),
             ImportText::tr("for a second family set cluster.dualStack, and ipv6 of the network"));
     }
@@ -171,7 +179,7 @@ void takeScheduling(const Config &config, FoundCluster &found)
     }
 }
 
-void takeEncryption(const Config &config, FoundCluster &found)
+void takeEncryption(const Config &config, bool hasSecureBoot, FoundCluster &found)
 {
     const QList<ForeignValue> keys = allItems(config, {u"machine.systemDiskEncryption.state.keys"})
         + allItems(config,
@@ -179,12 +187,14 @@ void takeEncryption(const Config &config, FoundCluster &found)
     for (const ForeignValue &key : keys) {
         if (key[u"nodeID"].isSaid()) {
             found.tell(Fact::DiskEncryption, key, kKeyOfMachine);
+        } else if (key[u"tpm"].isSaid() && hasSecureBoot) {
+            found.tell(Fact::DiskEncryption, key, kKeyOfTpm);
         } else if (key[u"kms.endpoint"].isSaid()) {
             found.tell(Fact::DiskEncryption, key[u"kms.endpoint"]);
         } else {
             found.leaveOut(key,
-                ImportText::tr("a castle encrypts disks by nodeID or a KMS, not by a TPM or a "
-                               "passphrase; see cluster.diskEncryption"));
+                ImportText::tr("a castle encrypts disks by nodeID, a KMS, or a TPM with Secure "
+                               "Boot; see cluster.diskEncryption"));
         }
     }
 }
@@ -293,10 +303,10 @@ void takeConfigFacts(FoundMachine &machine, FoundCluster &found)
                    {u"cluster.network.serviceSubnets", u"KubeNetworkConfig", u"serviceSubnets"}),
         Fact::ServiceSubnet,
         found);
-    takeVersions(config, found);
+    takeVersions(machine, found);
     takePodNetwork(config, found);
     takeScheduling(config, found);
-    takeEncryption(config, found);
+    takeEncryption(config, machine.hasSecureBoot, found);
 
     if (const auto role = roleOfType(found.resolved(lastSaid(config, kRolePlace)))) {
         machine.role = role;
@@ -310,29 +320,38 @@ void takeConfigFacts(FoundMachine &machine, FoundCluster &found)
     takeNodeSettings(machine, found);
 }
 
-void takeExtension(const ForeignValue &extension, FoundCluster &found)
+void takeExtension(const ForeignValue &extension, FoundImage &image, FoundCluster &found)
 {
-    const QString name = extension.text().section(u'/', -1).section(u':', 0, 0);
-    if (name == u"iscsi-tools") {
-        found.tell(Fact::Longhorn, extension, name);
-    } else if (!name.isEmpty() && name != u"qemu-guest-agent" && name != u"util-linux-tools") {
-        found.report.leaveOut({extension.place.source},
-            name,
-            ImportText::tr("this extension is not built into the image of a castle"));
+    static const QRegularExpression form(
+        uR"(\A(?:(?:ghcr\.io/)?siderolabs/)?[a-z0-9][a-z0-9.-]*(?:[:@]\S+)?\z)"_s);
+    const QString name = officialExtensionName(extension.text());
+    if (name == u"siderolabs/iscsi-tools") {
+        found.tell(Fact::Longhorn, extension, u"iscsi-tools"_s);
+    } else if (!form.match(extension.text()).hasMatch()) {
+        found.leaveOut(extension, ImportText::tr("is not an official extension"));
+    } else if (name != u"siderolabs/qemu-guest-agent" && !image.extensions.contains(name)) {
+        image.extensions.append(name);
+        image.extensions.sort();
     }
 }
 
-void takeSchematic(const ForeignValue &schematic, FoundCluster &found)
+void takeSchematic(const ForeignValue &schematic, FoundImage &image, FoundCluster &found)
 {
     for (const ForeignValue &extension :
         schematic[u"customization.systemExtensions.officialExtensions"].items()) {
-        takeExtension(extension, found);
+        takeExtension(extension, image, found);
     }
-    for (const QStringView key : {u"customization.extraKernelArgs", u"overlay"}) {
-        if (schematic[key].isSaid()) {
-            found.leaveOut(
-                schematic[key], ImportText::tr("is not built into the image of a castle"));
+    for (const ForeignValue &argument : schematic[u"customization.extraKernelArgs"].items()) {
+        if (!isClear(argument.value)) {
+            found.leaveOut(argument, ImportText::tr("is encrypted, unresolved or a secret"));
+            continue;
         }
+        image.kernelArgs += argument.text().split(u' ', Qt::SkipEmptyParts);
+    }
+    image.kernelArgs.removeDuplicates();
+    if (schematic[u"overlay"].isSaid()) {
+        found.leaveOut(
+            schematic[u"overlay"], ImportText::tr("is not built into the image of a castle"));
     }
 }
 

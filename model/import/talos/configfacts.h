@@ -28,10 +28,10 @@ inline constexpr ConfigPlace kRolePlace {u"machine.type"};
 /// `controlplane`, `init`, `control-plane`; `worker`, `join`.
 [[nodiscard]] std::optional<MachineRole> roleOfType(const QString &type);
 
-/// An Image Factory's schematic: of the extensions that a castle needs itself, what needs them.
-void takeSchematic(const ForeignValue &schematic, FoundCluster &found);
+/// Adds an Image Factory's schematic to `image`. The extension iscsi-tools stands for Longhorn.
+void takeSchematic(const ForeignValue &schematic, FoundImage &image, FoundCluster &found);
 /// The same of one system extension, by its name or image.
-void takeExtension(const ForeignValue &extension, FoundCluster &found);
+void takeExtension(const ForeignValue &extension, FoundImage &image, FoundCluster &found);
 /// The same of a schematic of which only the id is known.
 void takeSchematicId(const ForeignValue &value, const QString &id, FoundCluster &found);
 

@@ -102,6 +102,20 @@ int rankOf(const ForeignValue &link, const std::optional<IpAddress> &known)
                                         : (leadsOut || isLent ? 1 : 0);
 }
 
+/// False unless the link has one static address and no routes.
+bool takeOtherNetwork(const ForeignValue &link, FoundMachine &machine)
+{
+    const QList<ForeignValue> addresses = addressesOf(link);
+    auto other = FoundAddress::parse(addresses.value(0).text());
+    if (!other || addresses.size() > 1 || link[u"routes"].isSaid() || link[u"wireguard"].isSaid()) {
+        return false;
+    }
+    other->mtu = link[u"mtu"].text().toInt();
+    other->vlan = (link[u"vlanId"].text() + link[u"vlanID"].text()).toInt();
+    machine.otherNetworks.append(*other);
+    return true;
+}
+
 void takeLink(const ForeignValue &link, FoundMachine &machine, FoundCluster &found)
 {
     const QString own = addressOn(link, machine.address);
@@ -109,7 +123,10 @@ void takeLink(const ForeignValue &link, FoundMachine &machine, FoundCluster &fou
         machine.isAddressLent = false;
     }
     for (const ForeignValue &address : addressesOf(link)) {
-        if (address.text() != own && !found.resolved(address).isEmpty()) {
+        const auto second = FoundAddress::parse(address.text());
+        if (second && !machine.ipv6 && address.text().contains(u':') && own.contains(u'.')) {
+            machine.ipv6 = second;
+        } else if (address.text() != own && !found.resolved(address).isEmpty()) {
             found.leaveOut(address, ImportText::tr("a machine has one address in each network"));
         }
     }
@@ -118,6 +135,9 @@ void takeLink(const ForeignValue &link, FoundMachine &machine, FoundCluster &fou
         if (gateway && isDefaultRoute(route)
             && (!machine.address || gateway->family() == machine.address->family())) {
             machine.gateway = *gateway;
+        } else if (gateway && isDefaultRoute(route) && machine.ipv6
+            && machine.ipv6->network().contains(*gateway)) {
+            machine.ipv6->gateway = *gateway;
         } else {
             found.leaveOut(route, ImportText::tr("a castle has the default route only"));
         }
@@ -162,10 +182,10 @@ void takeLinkFacts(FoundMachine &machine, FoundCluster &found)
         const QString kind = (*link)[u"kind"].text();
         if (link == chosen && (rank(*link) > 0 || addressesOf(*link).isEmpty())) {
             takeLink(*link, machine, found);
-        } else if (const auto addresses = addressesOf(*link);
-            (!addresses.isEmpty() && !found.resolved(addresses.first()).isEmpty())
-            || (*link)[u"routes"].isSaid()
-            || ((*link)[u"dhcp"].isTrue() && !(*link)[u"vip"].isSaid())) {
+        } else if (const auto addresses = addressesOf(*link); !takeOtherNetwork(*link, machine)
+            && ((!addresses.isEmpty() && !found.resolved(addresses.first()).isEmpty())
+                || (*link)[u"routes"].isSaid()
+                || ((*link)[u"dhcp"].isTrue() && !(*link)[u"vip"].isSaid()))) {
             found.leaveOut(*link,
                 ImportText::tr("a castle has further networks of its own; add one, and addresses "
                                "in it to the group"));

@@ -34,8 +34,9 @@ FoundMachine machineOfLiving(const LivingMachine &living, FoundCluster &found)
         return ForeignValue {text, machine.place, subject, std::nullopt};
     };
     found.tell(Fact::Talos, said(living.talosVersion, u"version"_s));
+    machine.image.emplace();
     for (const QString &extension : living.extensions) {
-        takeExtension(said(extension, {}), found);
+        takeExtension(said(extension, {}), *machine.image, found);
     }
     const ForeignValue text = said(QString::fromUtf8(living.config.reveal()), u"config"_s);
     machine.config = configPartsOf(unwrappedConfig(documentsIn(text, found), found), found, true);

@@ -107,7 +107,12 @@ public:
                 && entry[u"controlPlane"].isTrue();
             for (FoundMachine machine : machinesAt(entry)) {
                 machine.role = isControlPlane ? MachineRole::ControlPlane : MachineRole::Worker;
-                machine.config = configOf(entry, all, isControlPlane ? controlPlanes : workers);
+                const Section &ofRole = isControlPlane ? controlPlanes : workers;
+                const Section own = sectionOf(entry);
+                machine.config = configOf(entry, all, ofRole, own);
+                machine.image = own.image ? own.image : ofRole.image ? ofRole.image : all.image;
+                machine.hasSecureBoot = entry[u"machineSpec.secureboot"].isTrue()
+                    || entry[u"talosImageURL"].text().contains(u"installer-secureboot");
                 takeConfigFacts(machine, m_found);
                 machines.append(machine);
             }
@@ -124,6 +129,7 @@ private:
     {
         QList<std::pair<QString, QList<ConfigPart>>> settings; ///< by key
         QList<ConfigPart> patches;
+        std::optional<FoundImage> image;
     };
 
     [[nodiscard]] ForeignValue completed(ForeignValue value) const
@@ -221,7 +227,7 @@ private:
             } else if (isPatchKey(entry.key)) {
                 section.patches += patchesOf(value);
             } else if (entry.key == u"schematic") {
-                takeSchematic(value, m_found);
+                takeSchematic(value, section.image.emplace(), m_found);
             } else if (entry.key == u"talosImageURL") {
                 takeSchematicId(value, baseNameOf(value.text()), m_found);
             } else if (!std::ranges::contains(kOtherTalhelperKeys, entry.key) && value.isSaid()) {
@@ -234,9 +240,9 @@ private:
 
     /// A machine's own key takes the place of its role's, but for names and patches; the patches of
     /// all machines come last.
-    QList<ConfigPart> configOf(const ForeignValue &entry, const Section &all, const Section &ofRole)
+    QList<ConfigPart> configOf(
+        const ForeignValue &entry, const Section &all, const Section &ofRole, const Section &own)
     {
-        const Section own = sectionOf(entry);
         QList<ConfigPart> config;
         for (const Section *section : {&all, &ofRole, &own}) {
             for (const auto &[key, parts] : section->settings) {

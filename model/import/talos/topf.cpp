@@ -28,7 +28,7 @@ public:
         m_found.tell(Fact::Name, m_config[u"clusterName"]);
         m_found.tell(Fact::Endpoint, m_config[u"clusterEndpoint"]);
         m_found.tell(Fact::Kubernetes, m_config[u"kubernetesVersion"]);
-        takeImage(m_config);
+        m_found.image = takeImage(m_config).value_or(m_found.image);
         if (const ForeignValue program = m_config[u"nodesProvider"]; program.isSaid()) {
             m_found.report.addObstacle({ImportNote::Kind::LeftOut,
                 program.place,
@@ -43,18 +43,20 @@ public:
     }
 
 private:
-    void takeImage(const ForeignValue &section)
+    std::optional<FoundImage> takeImage(const ForeignValue &section)
     {
         m_found.tell(Fact::Talos, section[u"talosVersion"]);
         const ForeignValue schematic = section[u"schematicId"];
         if (!schematic.text().startsWith(u'@')) {
             takeSchematicId(schematic, schematic.text(), m_found);
-            return;
+            return std::nullopt;
         }
+        FoundImage image;
         for (const ForeignValue &document :
             documentsOf(pathFrom(m_folder, schematic.text().sliced(1)), dataOf(section))) {
-            takeSchematic(document, m_found);
+            takeSchematic(document, image, m_found);
         }
+        return image;
     }
 
     [[nodiscard]] YamlValue dataOf(const ForeignValue &entry) const
@@ -109,7 +111,7 @@ private:
             m_found.leaveOut(
                 entry[u"ip"], ImportText::tr("is no address; castles have static ones"));
         }
-        takeImage(entry);
+        machine.image = takeImage(entry);
         const QString patches = pathFrom(m_folder, m_config[u"patchesDir"].text());
         const QString ofRole
             = machine.role == MachineRole::ControlPlane ? u"control-plane"_s : u"worker"_s;

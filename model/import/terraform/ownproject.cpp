@@ -3,8 +3,10 @@
 #include "model/import/terraform/ownproject.h"
 
 #include "model/castle/castlereader.h"
+#include "model/generate/talos/schematic.h"
 #include "model/generate/tofu/tofuvariables.h"
 #include "model/import/hcl/hclevaluation.h"
+#include "model/providers/providerkind.h"
 #include "model/yaml/yamlpath.h"
 #include "model/yaml/yamlreader.h"
 
@@ -42,6 +44,46 @@ Result<void> takePatches(QList<TalosPatch> &patches, const QString &folder, Fore
         }
     }
     return {};
+}
+
+/// Gives the cluster or a group what a schematic file has beyond `inherited`.
+void takeSchematicFile(
+    auto &owner, const QString &name, const Schematic &inherited, ForeignFiles &files)
+{
+    const ForeignValue schematic {
+        readYaml(files.text(name).value_or(QByteArray())).value_or(YamlValue()),
+        {name},
+        {},
+        std::nullopt};
+    owner.extensions = schematic[u"customization.systemExtensions.officialExtensions"].texts();
+    owner.extensions.removeIf(
+        [&inherited](const QString &it) { return inherited.officialExtensions.contains(it); });
+    owner.kernelArgs = schematic[u"customization.extraKernelArgs"].texts();
+    for (const QString &argument : inherited.extraKernelArgs) {
+        owner.kernelArgs.removeOne(argument);
+    }
+}
+
+void takeSchematicFiles(
+    Castle &castle, const YamlValue &variables, const QString &folder, ForeignFiles &files)
+{
+    Castle exported = castle;
+    if (std::ranges::any_of(castle.groups, [&variables](const Group &group) {
+            return variables.find(u"groups", group.key, u"longhorn") != nullptr;
+        })) {
+        exported.components.longhorn.emplace();
+    }
+    takeSchematicFile(exported.cluster,
+        folder + u"talos/schematic.yaml"_s,
+        schematicOf(exported, usualKind().platform),
+        files);
+    castle.cluster = exported.cluster;
+    for (Group &group : castle.groups) {
+        takeSchematicFile(group,
+            folder + u"talos/schematics/%1.yaml"_s.arg(group.key),
+            schematicOf(exported, usualKind().platform),
+            files);
+    }
 }
 
 void addLeaves(const YamlValue &value, const QString &path, QMap<QString, QString> &leaves)
@@ -115,6 +157,7 @@ Result<Castle> readOwnTofuProject(const QString &name, ForeignFiles &files)
             return std::unexpected(taken.error());
         }
     }
+    takeSchematicFiles(castle, *variables, name.chopped(kTofuVariablesFile.size()), files);
     // HCL keeps no order of groups.
     std::ranges::stable_sort(castle.groups, {}, &Group::role);
     return castle;

@@ -72,7 +72,7 @@ private:
         } else if (type == u"talos_image_factory_schematic") {
             for (const ForeignValue &schematic :
                 documentsIn(resource.said(u"schematic", m_found), m_found)) {
-                takeSchematic(schematic, m_found);
+                takeSchematic(schematic, m_found.image, m_found);
             }
         } else if (type.startsWith("proxmox_"_L1) && !isVmType(type)
             && resource.at(u"content_type").roughText() != u"snippets") {

@@ -52,7 +52,7 @@ bool isSettledAttribute(const QString &name)
           "reboot_after_update reboot_required rng scsi_hardware scsihw serial serial_device "
           "skip_ipv4 skip_ipv6 smbios sockets ssh_host ssh_port start_at_node_boot started "
           "stop_on_destroy tablet tablet_device tags target_node target_nodes vcpus vga vm_id "
-          "vm_state vmid"_s.split(u' ');
+          "vm_state vmid usb"_s.split(u' ');
     return names.contains(name) || name.startsWith("timeout"_L1);
 }
 
@@ -84,9 +84,13 @@ public:
         takeProcessorAndMemory();
         takeDisks();
         takeCard();
+        takeDevices(m_isTelmate ? u"pci" : u"hostpci", m_machine.pciDevices);
+        takeDevices(u"usb", m_machine.usbDevices);
         m_isTelmate ? takeIpConfig() : takeInitialization();
         for (const auto &[name, value] : m_vm.attributes.members().asKeyValueRange()) {
-            if (!isSettledAttribute(name) && saysSomething(value)) {
+            if (!isSettledAttribute(name) && name != (m_isTelmate ? u"pci"_s : u"hostpci"_s)
+                && !(name == u"ipconfig1" && !m_machine.otherNetworks.isEmpty())
+                && saysSomething(value)) {
                 m_found.leaveOut(
                     m_vm.rough(name), ImportText::tr("has no counterpart in a castle"));
             }
@@ -168,15 +172,39 @@ private:
                 return m_vm.said(attribute, hclMemberAt(disk, name), m_found);
             };
             const Mebibytes size = diskSize(member(u"size").text());
-            m_found.tell(Fact::DiskStorage, member(m_isTelmate ? u"storage" : u"datastore_id"));
+            const ForeignValue storage = member(m_isTelmate ? u"storage" : u"datastore_id");
+            if (m_found.told(Fact::DiskStorage).text.isEmpty()) {
+                m_found.tell(Fact::DiskStorage, storage);
+            }
             if (std::exchange(isFirst, false)) {
                 m_machine.systemDisk = size;
+                m_machine.storage = storage.text();
             } else if (size.count > 0) {
                 m_machine.dataDisks.append(size);
+                m_machine.dataStorages.append(storage.text());
             } else if (disk.findUnknown() == nullptr) {
                 m_found.leaveOut(m_vm.rough(attribute),
                     ImportText::tr(
                         "a further disk has no size; name it in dataDisks of the group"));
+            }
+        }
+    }
+
+    void takeDevices(QStringView block, QStringList &mappings)
+    {
+        const QList<HclValue> devices = m_vm.at(block).items();
+        for (const HclValue &device : devices) {
+            const QString mapping
+                = m_vm.said(block,
+                          hclMemberAt(device, m_isTelmate ? u"mapping_id" : u"mapping"),
+                          m_found)
+                      .text();
+            if (!mapping.isEmpty()) {
+                mappings.append(mapping);
+            } else {
+                m_found.leaveOut(m_vm.rough(block),
+                    ImportText::tr("a device needs a resource mapping in Proxmox; name that in "
+                                   "pciDevices or usbDevices"));
             }
         }
     }
@@ -191,7 +219,25 @@ private:
         m_machine.vlan = member(m_isTelmate ? u"tag" : u"vlan_id").toInt();
         const int mtu = member(u"mtu").toInt();
         m_machine.mtu = mtu > 1 && mtu != 1500 ? mtu : 0; // 1 = that of the bridge
-        if (m_vm.at(cards).items().size() > 1) {
+        const QList<HclValue> all = m_vm.at(cards).items();
+        for (qsizetype i = 1; i < all.size(); ++i) {
+            const QString written = m_isTelmate
+                ? m_vm.at(u"ipconfig%1"_s.arg(i))
+                      .roughText()
+                      .section(u"ip="_s, 1)
+                      .section(u',', 0, 0)
+                : hclMemberAt(
+                      m_vm.at(u"initialization.ip_config").items().value(i), u"ipv4.address")
+                      .roughText();
+            if (auto other = FoundAddress::parse(written)) {
+                other->bridge = m_vm.said(cards, hclMemberAt(all.at(i), u"bridge"), m_found).text();
+                other->vlan
+                    = hclMemberAt(all.at(i), m_isTelmate ? u"tag" : u"vlan_id").roughText().toInt();
+                other->mtu = hclMemberAt(all.at(i), u"mtu").roughText().toInt();
+                m_machine.otherNetworks.append(*other);
+            }
+        }
+        if (all.size() > 1 + m_machine.otherNetworks.size()) {
             m_found.leaveOut(m_vm.rough(cards),
                 ImportText::tr("a castle has further networks of its own; add one, and addresses "
                                "in it to the group"));
@@ -220,9 +266,7 @@ private:
         }
         takeAddresses(
             values.value(u"ip"_s), values.value(u"gw"_s), said({u"nameserver"}).text().split(u' '));
-        if (values.value(u"ip6"_s).contains(u':')) {
-            leaveIpv6(u"ipconfig0");
-        }
+        takeIpv6(u"ipconfig0", values.value(u"ip6"_s), values.value(u"gw6"_s));
     }
 
     void takeInitialization()
@@ -230,15 +274,25 @@ private:
         takeAddresses(said({u"initialization.ip_config.ipv4.address"}).text(),
             said({u"initialization.ip_config.ipv4.gateway"}).text(),
             said({u"initialization.dns.servers"}).texts());
-        if (m_vm.at(u"initialization.ip_config.ipv6.address").roughText().contains(u':')) {
-            leaveIpv6(u"initialization.ip_config.ipv6");
-        }
+        takeIpv6(u"initialization.ip_config.ipv6",
+            m_vm.at(u"initialization.ip_config.ipv6.address").roughText(),
+            m_vm.at(u"initialization.ip_config.ipv6.gateway").roughText());
     }
 
-    void leaveIpv6(QStringView path)
+    void takeIpv6(QStringView path, const QString &address, const QString &gateway)
     {
-        m_found.leaveOut(m_vm.rough(path),
-            ImportText::tr("for a second family set cluster.dualStack, and ipv6 of the network"));
+        if (!address.contains(u':')) {
+            return;
+        }
+        m_machine.ipv6 = FoundAddress::parse(address);
+        if (!m_machine.ipv6) {
+            m_found.leaveOut(m_vm.rough(path),
+                ImportText::tr(
+                    "for a second family set cluster.dualStack, and ipv6 of the network"));
+        } else if (const auto parsed = IpAddress::parse(gateway);
+            parsed && m_machine.ipv6->network().contains(*parsed)) {
+            m_machine.ipv6->gateway = *parsed;
+        }
     }
 
     const TerraformResource &m_vm;

@@ -66,7 +66,8 @@ QList<int> balancedPortsOf(const Castle &replica, const Machine &machine)
     if (machine.role == MachineRole::ControlPlane) {
         ports.append(kKubernetesApiPort);
     }
-    if (replica.components.traefik && runsWorkloads(replica, machine.role)) {
+    if (replica.components.traefik && !replica.components.traefik->isBehindTunnel
+        && runsWorkloads(replica, machine.role)) {
         std::ranges::transform(kIngressPorts, std::back_inserter(ports), &IngressPort::outer);
     }
     return ports;

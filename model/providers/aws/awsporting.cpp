@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
 #include "model/castle/groupnetworks.h"
+#include "model/generate/talos/schematic.h"
 #include "model/providers/aws/awslayout.h"
 #include "model/providers/aws/awsparts.h"
 #include "model/providers/aws/instancetypes.h"
@@ -42,8 +43,37 @@ void fitToTypes(const AwsSettings &settings, Group &group)
     group.memory = type.memory;
 }
 
+/// Removes what only the hardware and the network at home have. Returns the keys that were set.
+QStringList removeLocalSettings(Castle &castle)
+{
+    QStringList keys;
+    const auto remove = [&keys]<class T>(T &value, const QString &key) {
+        if (std::exchange(value, T()) != T() && !keys.contains(key)) {
+            keys.append(key);
+        }
+    };
+    for (Group &group : castle.groups) {
+        remove(group.pciDevices, u"pciDevices"_s);
+        remove(group.usbDevices, u"usbDevices"_s);
+        remove(group.hasSecureBoot, u"secureBoot"_s);
+        for (MachineOverride &own : group.overrides) {
+            remove(own.pciDevices, u"pciDevices"_s);
+            remove(own.usbDevices, u"usbDevices"_s);
+        }
+    }
+    remove(castle.cluster.proxy, u"cluster.proxy"_s);
+    if (castle.cluster.diskEncryption == kKeyOfTpm) {
+        remove(castle.cluster.diskEncryption, u"cluster.diskEncryption"_s);
+    }
+    if (castle.components.longhorn) {
+        remove(castle.components.longhorn->network, u"components.longhorn.network"_s);
+    }
+    return keys;
+}
+
 void adaptToAws(Castle &replica)
 {
+    removeLocalSettings(replica);
     const QString key = replica.providers.firstKey();
     const QString main = mainNetworkOf(replica);
     replica.networks.removeIf(
@@ -101,7 +131,7 @@ void addMachineRows(const Castle &replica, QList<PortRow> &rows)
             u"%1 × %2"_s.arg(count).arg(names.join(", "_L1))});
     }
     rows.append({PortRow::Fate::Changed,
-        u"systemDisk, dataDisks"_s,
+        u"systemDisk, dataDisks, storage"_s,
         Text::tr(
             "encrypted gp3 volumes, the system disk of %1 at least; they go with their instance")
             .arg(kSmallestRootVolume.toString())});
@@ -146,7 +176,7 @@ void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> 
             u"components.metallb"_s,
             Text::tr("left out: Services of type LoadBalancer, except the ingress, stay pending")});
     }
-    if (origin.components.traefik) {
+    if (origin.components.traefik && !origin.components.traefik->isBehindTunnel) {
         rows.append({Changed,
             u"components.traefik"_s,
             Text::tr("ports 80 and 443 of that balancer, open to the internet; applications see "
@@ -169,6 +199,19 @@ PortReport reportOnAws(const Castle &origin, const Castle &replica)
     PortReport report {{}, cost.dollarsPerHour, cost.toText(), !cost.unpriced.isEmpty()};
     addMachineRows(replica, report.rows);
     addNetworkRows(origin, replica, report.rows);
+    Castle stripped = origin;
+    if (const QStringList keys = removeLocalSettings(stripped); !keys.isEmpty()) {
+        report.rows.append({PortRow::Fate::Changed,
+            keys.join(u", "),
+            Text::tr("left out: they depend on your own hardware or network")});
+    }
+    if (std::ranges::any_of(replica.groups,
+            [&replica](const Group &group) { return hasCustomImage(replica, group.key); })) {
+        report.rows.append({PortRow::Fate::Manual,
+            u"extensions, kernelArgs, kernelModules"_s,
+            Text::tr("each new machine installs them and reboots once; a GPU driver needs an "
+                     "instance type with that GPU")});
+    }
     return report;
 }
 

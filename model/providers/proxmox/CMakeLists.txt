@@ -4,7 +4,9 @@ target_sources(castello_model PRIVATE
     connectionrules.cpp
     failures.cpp
     freevmids.cpp
+    hardwarerules.cpp
     machinecards.cpp
+    machinedevices.cpp
     machinedisks.cpp
     newprovider.cpp
     processortype.cpp

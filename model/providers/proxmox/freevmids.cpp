@@ -61,11 +61,26 @@ VmidRange grownVmids(const Castle &castle, const Group &group, int needed)
 void fitVmids(const Castle &castle, Group &group, GroupEdit edit)
 {
     VmidRange &range = group.proxmox.vmids;
-    if (edit == GroupEdit::Added || range == VmidRange()) {
+    if (edit == GroupEdit::Added) {
         range = freeVmids(castle, std::max(group.count, usualVmidCount(group.role)));
-    } else if (edit == GroupEdit::Scaled && range.last - range.first + 1 < group.count) {
+    } else if (edit == GroupEdit::Scaled && range.isSet()
+        && range.last - range.first + 1 < group.count) {
         range = grownVmids(castle, group, group.count);
     }
+}
+
+std::optional<int> firstUnreservedVmid(const Castle &castle, const QSet<int> &taken)
+{
+    for (int vmid = kFirstSuggestedVmid; vmid <= kHighestVmid; ++vmid) {
+        const auto owner = std::ranges::find_if(castle.groups,
+            [vmid](const Group &group) { return group.proxmox.vmids.contains(vmid); });
+        if (owner != castle.groups.end()) {
+            vmid = owner->proxmox.vmids.last;
+        } else if (!taken.contains(vmid)) {
+            return vmid;
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace castello

@@ -4,6 +4,8 @@
 
 #include "model/providers/providerkind.h"
 
+#include <QSet>
+
 namespace castello {
 
 /// A range that no group has.
@@ -14,5 +16,9 @@ namespace castello {
 
 /// ProviderKind::fitGroup
 void fitVmids(const Castle &castle, Group &group, GroupEdit edit);
+
+/// For a machine whose group has no range: the first VMID from 400 that is neither taken nor in a
+/// group's range.
+[[nodiscard]] std::optional<int> firstUnreservedVmid(const Castle &castle, const QSet<int> &taken);
 
 } // namespace castello

@@ -156,17 +156,58 @@ bool canTellDisks(const Machine &machine, const ObservedVm &vm)
     return std::ranges::all_of(disks, isClear) && !(grows && couldBeInOrder(vm, disks));
 }
 
-QMap<QString, Mebibytes> furtherDisks(const Machine &machine, const ObservedVm &vm)
+/// The volumes that the VM lacks, by place.
+static QMap<QString, QString> furtherVolumes(const Machine &machine, const ObservedVm &vm)
 {
     const QStringList places = dataPlaces(vm);
     int number = places.isEmpty() ? 0 : numberOf(places.last());
-    QMap<QString, Mebibytes> further;
+    QMap<QString, QString> further;
     for (const DiskMatch &disk : matchDisks(machine, vm)) {
         if (disk.isMissing() && !disk.volume.isEmpty()) {
-            further.insert(u"scsi%1"_s.arg(++number), disk.asked);
+            further.insert(u"scsi%1"_s.arg(++number), disk.volume);
         }
     }
     return further;
+}
+
+QMap<QString, Mebibytes> furtherDisks(const Machine &machine, const ObservedVm &vm)
+{
+    QMap<QString, Mebibytes> sizes;
+    for (const auto &[place, volume] : furtherVolumes(machine, vm).asKeyValueRange()) {
+        sizes.insert(place, machine.dataDisks.value(volume));
+    }
+    return sizes;
+}
+
+QString storageOf(const ProxmoxSettings &provider, const Machine &machine, const QString &volume)
+{
+    if (QString own = machine.diskOptions.value(volume).storage; !own.isEmpty()) {
+        return own;
+    }
+    return machine.proxmox.storage.isEmpty() ? provider.diskStorage : machine.proxmox.storage;
+}
+
+QMap<QString, Mebibytes> spaceByStorage(
+    const ProxmoxSettings &provider, const QList<Machine> &machines)
+{
+    QMap<QString, Mebibytes> space;
+    for (const Machine &machine : machines) {
+        space[storageOf(provider, machine)].count += machine.systemDisk.count;
+        for (const auto &[volume, size] : machine.dataDisks.asKeyValueRange()) {
+            space[storageOf(provider, machine, volume)].count += size.count;
+        }
+    }
+    return space;
+}
+
+QMap<QString, QString> storagesOfFurtherDisks(
+    const ProxmoxSettings &provider, const Machine &machine, const ObservedVm &vm)
+{
+    QMap<QString, QString> storages;
+    for (const auto &[place, volume] : furtherVolumes(machine, vm).asKeyValueRange()) {
+        storages.insert(place, storageOf(provider, machine, volume));
+    }
+    return storages;
 }
 
 } // namespace castello

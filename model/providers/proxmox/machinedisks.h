@@ -41,4 +41,16 @@ struct DiskMatch
 /// another drive is, one that is no data disk, the provider's client goes on to the next place.
 [[nodiscard]] QMap<QString, Mebibytes> furtherDisks(const Machine &machine, const ObservedVm &vm);
 
+/// The storage of a data disk, or without `volume` of the system disk.
+[[nodiscard]] QString storageOf(
+    const ProxmoxSettings &provider, const Machine &machine, const QString &volume = {});
+
+/// How much the disks of these machines take on each storage.
+[[nodiscard]] QMap<QString, Mebibytes> spaceByStorage(
+    const ProxmoxSettings &provider, const QList<Machine> &machines);
+
+/// The storage of each of furtherDisks, by place.
+[[nodiscard]] QMap<QString, QString> storagesOfFurtherDisks(
+    const ProxmoxSettings &provider, const Machine &machine, const ObservedVm &vm);
+
 } // namespace castello

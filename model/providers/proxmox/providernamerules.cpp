@@ -47,6 +47,12 @@ void checkProviderNames(const Castle &castle, Findings &findings)
         }
     }
     for (const Group &group : groupsOnProxmox(castle)) {
+        check(group.proxmox.storage, kStorage, {u"groups"_s, group.key, u"storage"_s});
+        for (const auto &[disk, options] : group.diskOptions.asKeyValueRange()) {
+            check(options.storage,
+                kStorage,
+                {u"groups"_s, group.key, u"dataDisks"_s, disk, u"storage"_s});
+        }
         for (const HostRef &host : group.hosts) {
             check(host.host, kHost, {u"groups"_s, group.key, u"hosts"_s});
         }

@@ -89,8 +89,9 @@ constexpr auto kSettingsKeys = std::to_array<Field<ProviderSettings>>({
 });
 
 constexpr auto kGroupKeys = std::to_array<GroupKey>({
-    {u"addresses", required<&Group::proxmox, &ProxmoxOptions::vmids>(u"vmids")},
+    {u"addresses", optional<&Group::proxmox, &ProxmoxOptions::vmids>(u"vmids")},
     {u"cores", optional<&Group::proxmox, &ProxmoxOptions::cpuType>(u"cpuType")},
+    {u"systemDisk", optional<&Group::proxmox, &ProxmoxOptions::storage>(u"storage")},
 });
 
 } // namespace

@@ -47,7 +47,8 @@ QMap<QString, QString> &bridgesIn(ProviderSettings &provider)
 
 QString preferredVmid(const Group &group, int ordinal)
 {
-    return QString::number(group.proxmox.vmids.first + ordinal - 1);
+    const VmidRange &range = group.proxmox.vmids;
+    return range.isSet() ? QString::number(range.first + ordinal - 1) : QString();
 }
 
 } // namespace

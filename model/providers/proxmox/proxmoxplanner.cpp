@@ -3,6 +3,7 @@
 #include "model/providers/proxmox/proxmoxplanner.h"
 
 #include "model/base/text.h"
+#include "model/providers/proxmox/machinedevices.h"
 #include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "model/providers/proxmox/talosimage.h"
@@ -20,9 +21,11 @@ bool isCloned(const PlanDraft &draft, const HostRef &host)
     return !proxmoxOf(draft.castle.providers.value(host.provider)).templateVm.isEmpty();
 }
 
-ImagePath imagePathOf(const PlanDraft &draft, const HostRef &host)
+ImagePath imagePathOf(const PlanDraft &draft, const HostRef &host, const Machine &machine)
 {
-    return draft.world.imagePaths.value(host, ImagePath::Import);
+    return proxmoxImage(
+        draft.castle, draft.world.imagePaths.value(host, ImagePath::Import), machine.groupKey)
+        .way;
 }
 
 /// The only template there that the castle can mean; without an id when it is not clear which, or
@@ -36,10 +39,10 @@ TemplateVm templateOn(const PlanDraft &draft, const HostRef &host)
 
 /// The storages that Proxmox locks to make a VM's disks: a linked clone lies where its template
 /// does, its further disks where the castle says.
-QStringList storagesToMakeOn(const PlanDraft &draft, const HostRef &host)
+QStringList storagesToMakeOn(const PlanDraft &draft, const HostRef &host, const Machine &machine)
 {
     const ProxmoxSettings provider = proxmoxOf(draft.castle.providers.value(host.provider));
-    QStringList storages {provider.diskStorage};
+    QStringList storages = spaceByStorage(provider, {machine}).keys();
     if (isCloned(draft, host) && provider.linkedClone.value_or(true)) {
         storages += templateOn(draft, host).storages;
     }
@@ -65,9 +68,9 @@ QStringList volumeLocks(const PlanDraft &draft, const HostRef &host, QStringList
     return locks << u"host:"_s + host.toString();
 }
 
-bool installsFromIso(const PlanDraft &draft, const HostRef &host)
+bool installsFromIso(const PlanDraft &draft, const HostRef &host, const Machine &machine)
 {
-    return !isCloned(draft, host) && imagePathOf(draft, host) == ImagePath::Iso;
+    return !isCloned(draft, host) && imagePathOf(draft, host, machine) == ImagePath::Iso;
 }
 
 /// Whether a VM still has the ISO that Talos installed itself from; one of somebody else's stays.
@@ -83,16 +86,31 @@ QString imagePlace(const PlanDraft &draft, const HostRef &host)
         draft, host, proxmoxOf(draft.castle.providers.value(host.provider)).imageStorage);
 }
 
-Step createStep(const PlanDraft &draft, const StepChain &chain)
+Step imageStep(const PlanDraft &draft, const HostRef &host, const Machine &machine)
+{
+    Step step = makeStep(StepKind::EnsureImage, imagePlace(draft, host));
+    step.group = imageOwner(draft.castle, machine.groupKey);
+    if (!step.group.isEmpty()) {
+        step.id += u'@' + step.group;
+        step.subject += u" (%1)"_s.arg(step.group);
+    }
+    step.image = imagePathOf(draft, host, machine);
+    step.host = host;
+    step.locks = volumeLocks(
+        draft, host, {proxmoxOf(draft.castle.providers.value(host.provider)).imageStorage});
+    return step;
+}
+
+Step createStep(const PlanDraft &draft, const StepChain &chain, const Machine &machine)
 {
     Step step = chain.make(StepKind::CreateVm);
     const HostRef host = *step.host;
     if (isCloned(draft, host)) {
         step.original = templateOn(draft, host).id;
     } else {
-        step.image = imagePathOf(draft, host);
+        step.image = imagePathOf(draft, host, machine);
     }
-    step.locks += volumeLocks(draft, host, storagesToMakeOn(draft, host));
+    step.locks += volumeLocks(draft, host, storagesToMakeOn(draft, host, machine));
     return step;
 }
 
@@ -152,15 +170,29 @@ void addKeptValueNotes(PlanDraft &draft, const QString &key, const QList<Machine
                     .append(machine.name);
             }
         }
-        if (!vm.storages.isEmpty() && !vm.storages.contains(provider.diskStorage)
+        const QString storage = storageOf(provider, machine);
+        if (!vm.storages.isEmpty() && !vm.storages.contains(storage)
             && !(isCloned(draft, vm.host) && provider.linkedClone.value_or(true)
                 && machine.dataDisks.isEmpty())) {
             kept[Text::tr("the disks are on %1, the castle says %2")
-                     .arg(vm.storages.join(", "_L1), provider.diskStorage)]
+                     .arg(vm.storages.join(", "_L1), storage)]
+                .append(machine.name);
+        }
+        for (const DiskMatch &disk : matchDisks(machine, vm)) {
+            const QString wanted = storageOf(provider, machine, disk.volume);
+            const QString found = vm.proxmox.diskStorages.value(disk.place, wanted);
+            if (!disk.volume.isEmpty() && found != wanted && vm.storages.contains(storage)) {
+                kept[Text::tr("the disk %1 is on %2, the castle says %3")
+                         .arg(disk.volume, found, wanted)]
+                    .append(machine.name);
+            }
+        }
+        for (const QString &slot : deviceChanges(machine, vm).unmanaged) {
+            kept[Text::tr("the device %1 was added by hand").arg(vm.proxmox.devices.value(slot))]
                 .append(machine.name);
         }
         if (const VmidRange &range = machine.proxmox.vmids;
-            !vm.id.isEmpty() && !range.contains(vm.id.toInt())) {
+            range.isSet() && !vm.id.isEmpty() && !range.contains(vm.id.toInt())) {
             kept[Text::tr("the VMID is outside the range %1-%2").arg(range.first).arg(range.last)]
                 .append(machine.name);
         }
@@ -204,18 +236,14 @@ public:
     {
         for (const Machine &machine : std::as_const(draft.wanted)) {
             const HostRef host = draft.places.value(machine.id).host;
-            const QString place = imagePlace(draft, host);
-            if (host.provider != provider || draft.isFinished(machine.id) || isCloned(draft, host)
-                || draft.world.hasImage.value(host)
-                || draft.has(stepId(StepKind::EnsureImage, place))) {
+            if (host.provider != provider || draft.isFinished(machine.id)
+                || isCloned(draft, host)) {
                 continue;
             }
-            Step step = makeStep(StepKind::EnsureImage, place);
-            step.image = imagePathOf(draft, host);
-            step.host = host;
-            step.locks = volumeLocks(
-                draft, host, {proxmoxOf(draft.castle.providers.value(provider)).imageStorage});
-            draft.add(std::move(step), {});
+            if (Step step = imageStep(draft, host, machine);
+                !draft.world.images.value(host).contains(step.group) && !draft.has(step.id)) {
+                draft.add(std::move(step), {});
+            }
         }
     }
 
@@ -225,9 +253,9 @@ public:
         const QList<StepId> &after) const override
     {
         const HostRef host = draft.places.value(machine.id).host;
-        chain.then(createStep(draft, chain),
-            after + QList {stepId(StepKind::EnsureImage, imagePlace(draft, host))});
-        if (!installsFromIso(draft, host)) { // a disk made empty has its size
+        chain.then(
+            createStep(draft, chain, machine), after + QList {imageStep(draft, host, machine).id});
+        if (!installsFromIso(draft, host, machine)) { // a disk made empty has its size
             chain.then(StepKind::ResizeDisk);
         }
     }
@@ -236,7 +264,7 @@ public:
     {
         const HostRef host = draft.places.value(machine.id).host;
         if (hasOurIso(draft.lastingVm(machine.id))
-            || (!draft.isFinished(machine.id) && installsFromIso(draft, host))) {
+            || (!draft.isFinished(machine.id) && installsFromIso(draft, host, machine))) {
             chain.then(StepKind::EjectIso);
         }
     }
@@ -269,7 +297,34 @@ public:
         if (isCloned(draft, place.host) && !original.id.isEmpty()) {
             attributes.append({u"template"_s, {}, u"%1 (%2)"_s.arg(original.id, original.name)});
         }
-        return attributes;
+        if (machine.hasSecureBoot) {
+            attributes.append({u"secureBoot"_s, {}, u"true"_s});
+        }
+        return attributes + deviceDrift(machine, {});
+    }
+
+    /// Source: qemu-server 9.2 PVE::QemuMigrate prepare and scan_local_volumes.
+    [[nodiscard]] Result<QString> judgeMigration(
+        const PlanDraft &draft, const Machine &machine, const ObservedVm &vm) const override
+    {
+        const auto isLocal = [&](const QString &storage) {
+            return !draft.world.sharedStorages.value(vm.host.provider).contains(storage);
+        };
+        if (std::ranges::any_of(vm.proxmox.devices, &QString::isEmpty)) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 has a PCI or USB device without a resource mapping, so it cannot "
+                         "migrate; remove the device in Proxmox first")
+                    .arg(machine.name));
+        }
+        if (vm.proxmox.isLinkedClone && isLocal(vm.proxmox.diskStorages.value(u"scsi0"_s))) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("%1 is a linked clone on local storage, so it cannot migrate; move its "
+                         "system disk to another storage in Proxmox first")
+                    .arg(machine.name));
+        }
+        return vm.proxmox.hasSnapshots && std::ranges::any_of(vm.storages, isLocal)
+            ? Text::tr("it has snapshots on local storage")
+            : obstacleToLiveMigration(vm);
     }
 
     [[nodiscard]] QList<AttributeChange> driftOf(
@@ -313,7 +368,8 @@ public:
             if (place.host.provider != provider) {
                 continue;
             }
-            if (place.id != machine.preferredId && draft.findVm(machine.id) == nullptr) {
+            if (!machine.preferredId.isEmpty() && place.id != machine.preferredId
+                && draft.findVm(machine.id) == nullptr) {
                 draft.plan.notes.append(Text::tr("VMID %1 is taken, so %2 gets %3")
                         .arg(machine.preferredId, machine.name, place.id));
             }

@@ -24,6 +24,11 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
         "Talos",
         QT_TRANSLATE_NOOP(
             "castello::RuleCatalogue", "a processor type on which Talos does not run")},
+    {"device-mapping",
+        Severity::Error,
+        "Proxmox VE",
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "a device that is not a resource mapping, or too many devices")},
     {"linked-clone-unused",
         Severity::Warning,
         "Proxmox VE",
@@ -116,8 +121,12 @@ void checkProcessors(const Castle &castle, Findings &findings)
 
 void checkProxmox(const Castle &castle, Findings &findings)
 {
-    for (const Rule rule :
-        {checkConnections, checkProviderNames, checkVmids, checkProcessors, checkTemplates}) {
+    for (const Rule rule : {checkConnections,
+             checkProviderNames,
+             checkVmids,
+             checkProcessors,
+             checkHardware,
+             checkTemplates}) {
         rule(castle, findings);
     }
 }

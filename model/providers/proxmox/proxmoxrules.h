@@ -18,4 +18,7 @@ void checkProviderNames(const Castle &castle, Findings &findings);
 void checkVmids(const Castle &castle, Findings &findings);
 void checkTemplates(const Castle &castle, Findings &findings);
 
+// hardwarerules.cpp
+void checkHardware(const Castle &castle, Findings &findings);
+
 } // namespace castello

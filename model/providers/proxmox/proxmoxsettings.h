@@ -59,6 +59,8 @@ struct VmidRange
 {
     int first = 0;
     int last = 0;
+    /// A group without a range gets free VMIDs.
+    [[nodiscard]] bool isSet() const { return first != 0; }
     [[nodiscard]] bool contains(int vmid) const { return vmid >= first && vmid <= last; }
     friend bool operator==(const VmidRange &, const VmidRange &) = default;
 };
@@ -83,6 +85,12 @@ struct ProxmoxOptions
     QMap<QString, NetworkAttachment> attachments {}; ///< only seen, by MAC address
     QStringList handMadeDisks {}; ///< only seen: places of disks without the options that ours have
     bool hasSnapshots = false; ///< only seen
+    QString storage {}; ///< of its group; empty = the provider's
+    QMap<QString, QString> diskStorages {}; ///< only seen, by place
+    /// Only seen: `hostpci0` or `usb0` → its resource mapping, or empty for a raw device.
+    QMap<QString, QString> devices {};
+    bool hasPciExpress = false; ///< only seen
+    bool isLinkedClone = false; ///< only seen
     friend bool operator==(const ProxmoxOptions &, const ProxmoxOptions &) = default;
 };
 

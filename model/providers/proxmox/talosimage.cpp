@@ -6,6 +6,8 @@
 
 #include <QRegularExpression>
 
+#include <ranges>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -15,27 +17,51 @@ Schematic proxmoxSchematic(const Castle &castle)
     return schematicOf(castle, ProxmoxSettings::kind()->platform);
 }
 
-QString factoryFile(ImagePath way)
+QString ProxmoxImage::factoryFile() const
 {
-    return way == ImagePath::Iso ? u"nocloud-amd64.iso"_s : u"nocloud-amd64.qcow2"_s;
+    return u"nocloud-amd64%1.%2"_s.arg(
+        isSigned ? u"-secureboot"_s : QString(), way == ImagePath::Iso ? u"iso"_s : u"qcow2"_s);
 }
 
-QString imagePath(const QString &schematic, const QString &talosVersion, ImagePath way)
+QString ProxmoxImage::factoryPath() const
 {
-    return u"/image/%1/%2/%3"_s.arg(schematic, talosVersion, factoryFile(way));
+    return u"/image/%1/%2/%3"_s.arg(schematicId(schematic), version, factoryFile());
 }
 
-QString imageFileName(const Schematic &schematic, const QString &talosVersion, ImagePath way)
+QString ProxmoxImage::fileName() const
 {
     static const QRegularExpression refused(u"[^A-Za-z0-9._+=-]"_s);
-    return u"talos-%1-%2-%3"_s.arg(talosVersion, schematicId(schematic).first(12), factoryFile(way))
+    return u"talos-%1-%2-%3"_s.arg(version, schematicId(schematic).first(12), factoryFile())
         .replace(refused, u"-"_s);
+}
+
+ProxmoxImage proxmoxImage(const Castle &castle, ImagePath way, const QString &group)
+{
+    const Group *own = castle.findGroup(group);
+    const bool isSigned = own != nullptr && own->hasSecureBoot;
+    return {schematicOf(castle, ProxmoxSettings::kind()->platform, group),
+        castle.versions.talos,
+        isSigned ? ImagePath::Iso : way,
+        isSigned};
+}
+
+QStringList imageOwnersOn(const Castle &castle, const HostRef &host)
+{
+    QStringList owners;
+    for (const Group &group : castle.groups) {
+        if (std::ranges::any_of(std::views::iota(1, group.count + 1),
+                [&](int ordinal) { return hostOf(group, ordinal) == host; })) {
+            owners.append(imageOwner(castle, group.key));
+        }
+    }
+    owners.removeDuplicates();
+    return owners;
 }
 
 bool isImageFileName(const QString &fileName)
 {
     static const QRegularExpression name(
-        u"^talos-[A-Za-z0-9._+=-]+-[0-9a-f]{12}-nocloud-amd64\\.(qcow2|iso)$"_s);
+        u"^talos-[A-Za-z0-9._+=-]+-[0-9a-f]{12}-nocloud-amd64(-secureboot)?\\.(qcow2|iso)$"_s);
     return name.match(fileName).hasMatch();
 }
 

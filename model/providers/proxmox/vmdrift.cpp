@@ -3,6 +3,7 @@
 #include "model/providers/proxmox/vmdrift.h"
 
 #include "model/providers/proxmox/machinecards.h"
+#include "model/providers/proxmox/machinedevices.h"
 #include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/processortype.h"
 
@@ -84,7 +85,7 @@ QList<AttributeChange> driftOf(const Machine &machine, const ObservedVm &vm)
     if (!vm.macs.isEmpty()) {
         compareCards(changes, machine, vm);
     }
-    return changes;
+    return changes + deviceDrift(machine, vm);
 }
 
 } // namespace castello

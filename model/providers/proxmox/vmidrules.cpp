@@ -40,7 +40,8 @@ quickfix::Fix takeFreeVmids(const Castle &castle, const QString &group)
 
 void checkVmids(const Castle &castle, Findings &findings)
 {
-    const QList<Group> groups = groupsOnProxmox(castle);
+    QList<Group> groups = groupsOnProxmox(castle);
+    groups.removeIf([](const Group &group) { return !group.proxmox.vmids.isSet(); });
     for (qsizetype i = 0; i < groups.size(); ++i) {
         const Group &group = groups.at(i);
         const QStringList path {u"groups"_s, group.key, u"vmids"_s};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/providers/proxmox/vmids.h"
 
+#include "model/providers/proxmox/freevmids.h"
+
 #include <QCoreApplication>
 #include <QSet>
 
@@ -11,8 +13,11 @@ namespace {
 
 using Taken = QSet<int>;
 
-std::optional<int> firstFree(const Machine &machine, const Taken &taken)
+std::optional<int> firstFree(const Castle &castle, const Machine &machine, const Taken &taken)
 {
+    if (!machine.proxmox.vmids.isSet()) {
+        return firstUnreservedVmid(castle, taken);
+    }
     for (int vmid = machine.proxmox.vmids.first; vmid <= machine.proxmox.vmids.last; ++vmid) {
         if (!taken.contains(vmid)) {
             return vmid;
@@ -43,7 +48,7 @@ Result<void> placeMachines(PlanDraft &draft, const QString &provider)
             const bool returns = draft.isRemade(machine.id) && machine.host.provider == provider;
             draft.places.insert(machine.id, {returns ? machine.host : vm->host, vm->id});
         } else if (const int usual = machine.preferredId.toInt();
-            machine.proxmox.vmids.contains(usual) && !taken.contains(usual)) {
+            usual != 0 && machine.proxmox.vmids.contains(usual) && !taken.contains(usual)) {
             draft.places.insert(machine.id, {machine.host, machine.preferredId});
             taken.insert(usual);
         } else {
@@ -51,7 +56,7 @@ Result<void> placeMachines(PlanDraft &draft, const QString &provider)
         }
     }
     for (const Machine &machine : std::as_const(searching)) {
-        const auto vmid = firstFree(machine, taken);
+        const auto vmid = firstFree(draft.castle, machine, taken);
         if (!vmid) {
             return failure(ErrorCode::Conflict,
                 QCoreApplication::translate("castello::Planner",

@@ -16,6 +16,17 @@ namespace {
 constexpr QSizeF kMachines {418, 62};
 constexpr QSizeF kService {180, 54};
 
+PaletteEntry gpuWorker(PaletteKind kind, const QString &vendor)
+{
+    return {kind,
+        vendor.toLower() + u"GpuWorker"_s,
+        u"gpu"_s,
+        Text::tr("GPU worker, %1").arg(vendor),
+        Text::tr("A worker with the drivers for this GPU. It gets its device from the resource "
+                 "mapping “gpu”."),
+        kMachines};
+}
+
 } // namespace
 
 QList<PaletteEntry> paletteEntries()
@@ -155,6 +166,16 @@ QList<PaletteEntry> paletteEntries()
             u"Reloader"_s,
             Text::tr("Restarts annotated workloads when their ConfigMaps or Secrets change."),
             kService},
+        gpuWorker(PaletteKind::IntelGpuWorker, u"Intel"_s),
+        gpuWorker(PaletteKind::AmdGpuWorker, u"AMD"_s),
+        gpuWorker(PaletteKind::NvidiaGpuWorker, u"NVIDIA"_s),
+        {PaletteKind::Tailscale,
+            u"tailscale"_s,
+            u"lock"_s,
+            u"Tailscale"_s,
+            Text::tr("Joins a group, or all machines, to your tailnet. The auth key stays in the "
+                     "key store."),
+            kService},
         {PaletteKind::Note,
             u"note"_s,
             u"note"_s,
@@ -182,9 +203,10 @@ QList<PaletteGroup> paletteGroups()
     using enum PaletteKind;
     return {
         {Text::tr("Machines"), {Host, ControlPlanes, Workers, Cloud}},
-        {Text::tr("Network"), {Network, LoadBalancer, Ingress, Certificates, Gateway}},
+        {Text::tr("Network"), {Network, LoadBalancer, Ingress, Certificates, Gateway, Tailscale}},
         {Text::tr("Storage"), {Longhorn, Backups}},
         {Text::tr("GitOps and apps"), {Flux, Repository, Blog, App}},
+        {u"GPU"_s, {IntelGpuWorker, AmdGpuWorker, NvidiaGpuWorker}},
         {Text::tr("Helm charts"), {CloudNativePg, Headlamp, Reloader, Chart}},
         {Text::tr("Monitoring"), {Metrics, Monitoring, Alerts}},
         {Text::tr("Drawing"), {Note, Frame}},

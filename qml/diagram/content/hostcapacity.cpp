@@ -30,8 +30,9 @@ struct HostShares
 qint64 diskOf(const Machine &machine)
 {
     qint64 size = machine.systemDisk.count;
-    for (const Mebibytes &disk : machine.dataDisks) {
-        size += disk.count;
+    for (const auto &[name, disk] : machine.dataDisks.asKeyValueRange()) {
+        // The capacity is that of the provider's storage.
+        size += machine.diskOptions.value(name).storage.isEmpty() ? disk.count : 0;
     }
     return size;
 }
@@ -57,7 +58,7 @@ void addMachine(HostShares &shares, const Machine &machine, const ObservedVm *vm
         shares.cores.ours += vm->cores;
         shares.memory.ours += vm->memory.count;
     }
-    shares.disk.ours += diskOf(*vm);
+    shares.disk.ours += machine.diskOptions.isEmpty() ? diskOf(*vm) : diskOf(machine);
 }
 
 HostShares sharesOf(
@@ -65,7 +66,8 @@ HostShares sharesOf(
 {
     HostShares shares;
     for (const Machine *machine : machines) {
-        addMachine(shares, *machine, live.vmOf(machine->id));
+        const ObservedVm *vm = live.vmOf(machine->id);
+        addMachine(shares, *machine, vm != nullptr && vm->host == host ? vm : nullptr);
     }
     const auto &world = live.world();
     // Of a host that is away no VM is seen, and all would count twice.

@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/generate/storagemachines.h"
+#include "model/generate/talos/schematic.h"
 #include "model/providers/porting.h"
 #include "model/providers/providerkind.h"
 #include "qml/diagram/content/hostcapacity.h"
@@ -24,6 +25,42 @@ QString hardwareText(int cores, Mebibytes memory)
     return Text::tr("%1 vCPU, %2").arg(cores).arg(sizeText(memory));
 }
 
+QString extensionsText(const Castle &castle, const Group &group)
+{
+    QStringList names = group.extensions + castle.cluster.extensions;
+    names.removeDuplicates();
+    return names.join(u", ").remove(u"siderolabs/"_s);
+}
+
+/// One line for each thing that a plain machine does not have.
+QStringList equipmentOf(const Castle &castle, const Machine &machine)
+{
+    QStringList lines;
+    const auto add = [&lines](const QString &form, const QString &names) {
+        if (!names.isEmpty()) {
+            lines.append(form.arg(names));
+        }
+    };
+    add(u"PCI: %1"_s, machine.pciDevices.join(u", "));
+    add(u"USB: %1"_s, machine.usbDevices.join(u", "));
+    for (const auto &[name, options] : machine.diskOptions.asKeyValueRange()) {
+        const QString disk = (options.format == DiskFormat::None ? Text::tr("Raw disk %1, %2")
+                                                                 : Text::tr("Disk %1, %2"))
+                                 .arg(name, sizeText(machine.dataDisks.value(name)));
+        lines.append(options.storage.isEmpty() ? disk : u"%1 (%2)"_s.arg(disk, options.storage));
+    }
+    if (const Group *group = castle.findGroup(machine.groupKey);
+        group != nullptr && hasCustomImage(castle, group->key)) {
+        add(Text::tr("Extensions: %1"), extensionsText(castle, *group));
+        add(Text::tr("Kernel arguments: %1"),
+            (castle.cluster.kernelArgs + group->kernelArgs).join(u' '));
+    }
+    if (machine.hasSecureBoot) {
+        lines.append(u"Secure Boot, TPM"_s);
+    }
+    return lines;
+}
+
 /// The machines of the castle, and the VMs that it no longer has.
 QList<DrawnMachine> collectMachines(Castle castle, const LiveState &live)
 {
@@ -34,9 +71,11 @@ QList<DrawnMachine> collectMachines(Castle castle, const LiveState &live)
     }
     QList<DrawnMachine> machines;
     auto vms = live.world() ? live.world()->ownership.ours : QMap<MachineId, ObservedVm>();
+    const QList<MachineId> migrations = live.migrations(castle);
     for (const Machine &machine : machinesOf(castle)) {
         const ObservedVm *vm = live.vmOf(machine.id);
-        machines.append({machine, vm != nullptr ? vm->host : machine.host});
+        machines.append(
+            {machine, vm != nullptr && !migrations.contains(machine.id) ? vm->host : machine.host});
         vms.remove(machine.id);
     }
     for (const auto &[id, vm] : vms.asKeyValueRange()) {
@@ -198,6 +237,8 @@ private:
         }
         if (isControlPlane) {
             describeQuorum(row);
+        } else if (group != nullptr) {
+            row.footer = extensionsText(m_there, *group);
         }
         m_scene.items.append(row);
 
@@ -225,7 +266,9 @@ private:
         const Machine &machine = drawn.machine;
         const int column = int(m_hosts.indexOf(drawn.host));
         if (previous != nullptr && machine.ordinal > 0 && column == card.cell.column
-            && previous->cores == machine.cores && previous->memory == machine.memory) {
+            && previous->cores == machine.cores && previous->memory == machine.memory
+            && previous->pciDevices == machine.pciDevices
+            && previous->usbDevices == machine.usbDevices) {
             return;
         }
         card.cell.column = column;
@@ -245,6 +288,10 @@ private:
         if (hasDisk) {
             card.lines.append(Text::tr("Longhorn disk") + u' ' + card.footer);
         }
+        card.lines += equipmentOf(m_there, machine);
+        card.icon = !machine.pciDevices.isEmpty()       ? u"gpu"_s
+            : machine.role == MachineRole::ControlPlane ? u"controlplane"_s
+                                                        : u"worker"_s;
     }
 
     [[nodiscard]] CanvasItem machineItem(CanvasItem item, const DrawnMachine &drawn)
@@ -279,9 +326,12 @@ private:
         if (drawn.host != machine.host) {
             item.detail = Text::tr("belongs on %1").arg(machine.host.host);
             item.problem = CanvasLook::Problem::Warning;
-            item.problemText = Text::tr(
-                "%1 runs on %2, but the castle places it on %3. A deploy does not migrate VMs.")
+            item.problemText = Text::tr("%1 runs on %2, but the castle places it on %3. Use "
+                                        "“Migrate a machine” to move it there.")
                                    .arg(machine.name, drawn.host.host, machine.host.host);
+        } else if (const ObservedVm *vm = m_input.live.vmOf(machine.id);
+            vm != nullptr && vm->host != machine.host && !m_input.hidesAddresses) {
+            item.detail = Text::tr("moves from %1").arg(vm->host.host);
         }
         return item;
     }

@@ -30,10 +30,16 @@ CanvasItem networkItem(const SceneInput &input, const Castle &castle, const QStr
     item.title = key;
     QStringList parts {network.vlan ? u"VLAN %1"_s.arg(*network.vlan) : QString(),
         input.unlessHidden(network.cidr.toString())};
+    if (castle.components.longhorn && castle.components.longhorn->network == key) {
+        parts.append(u"Longhorn"_s);
+    }
     parts.removeAll(QString());
     item.detail = parts.join(u" · ");
     if (network.gateway) {
         item.lines.append(Text::tr("gateway %1").arg(network.gateway->toString()));
+    }
+    if (!castle.cluster.proxy.isEmpty()) {
+        item.lines.append(Text::tr("proxy %1").arg(castle.cluster.proxy));
     }
     for (const ProviderSettings &provider : castle.providers) {
         if (const QString name = networkAt(provider, key); !name.isEmpty()) {

@@ -160,8 +160,11 @@ private:
                 Hue::Sky,
                 u"loadbalancer"_s,
                 m_there.cluster.cni == Cni::Cilium ? u"Cilium LB"_s : u"MetalLB"_s,
-                m_input.unlessHidden(rangeText(m_has.metallb->pool), Text::tr("Load balancer")));
-        } else if (m_has.traefik && hasProviderBalancer(m_there)) {
+                m_input.unlessHidden(rangeText(m_has.metallb->pool)
+                        + (m_has.metallb->ipv6Pool ? u" + IPv6"_s : QString()),
+                    Text::tr("Load balancer")));
+        } else if (m_has.traefik && !m_has.traefik->isBehindTunnel
+            && hasProviderBalancer(m_there)) {
             entrance = kBalancerKey;
             card(entrance,
                 {TrafficColumn, 1},
@@ -180,15 +183,24 @@ private:
                 u"globe"_s,
                 Text::tr("Visitors"),
                 names.size() == 1 ? m_input.unlessHidden(names.first(), count) : count);
-            const QString role = Text::tr("Ingress controller");
+            const bool isBehindTunnel = m_has.traefik->isBehindTunnel;
+            const QString role
+                = isBehindTunnel ? Text::tr("Behind a tunnel") : Text::tr("Ingress controller");
             const auto &address = m_has.traefik->address;
             card(kTraefikPath,
                 {TrafficColumn, row++},
                 Hue::Sky,
                 u"ingress"_s,
                 u"Traefik"_s,
-                address ? m_input.unlessHidden(address->toString(), role) : role);
-            arrow(kVisitorsKey, entrance, Flow::Traffic, m_has.certManager ? u":443"_s : u":80"_s);
+                address && !isBehindTunnel ? m_input.unlessHidden(address->toString(), role)
+                                           : role);
+            entrance = isBehindTunnel ? QString(kTraefikPath) : entrance;
+            arrow(kVisitorsKey,
+                entrance,
+                Flow::Traffic,
+                isBehindTunnel          ? Text::tr("tunnel")
+                    : m_has.certManager ? u":443"_s
+                                        : u":80"_s);
             if (entrance != kTraefikPath) {
                 arrow(entrance, kTraefikPath, Flow::Traffic);
             }

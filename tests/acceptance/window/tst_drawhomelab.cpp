@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 //
-// The three-host example, drawn on an empty canvas with the mouse and deployed in the lab. Only
+// The three-host example and the media server, drawn on an empty canvas with the mouse. Only
 // names and values are typed.
 
 #include "app/panels/canvas/canvasview.h"
+#include "app/window/actionregistry.h"
 #include "qml/canvas/models/examples.h"
 #include "qml/canvas/models/hittest.h"
 #include "qml/diagram/scenebuilder.h"
@@ -162,6 +163,81 @@ private Q_SLOTS:
         const QByteArray svg = exported(u"a.svg"_s);
         QVERIFY(svg.contains(">worker-6</text>"));
         QCOMPARE(exported(u"b.svg"_s), svg);
+    }
+
+    void migratesADraggedMachineAfterTheReview()
+    {
+        const Machine machine = machinesOf(castle()).at(3);
+        const LiveState &live = m_driver->window().workspace()->live;
+        const auto confirmAndExpect = [&](const QString &host) {
+            QTRY_VERIFY_WITH_TIMEOUT(m_driver->see(u"consentGo"_s), kLong);
+            QVERIFY(live.vmOf(machine.id)->host.host != host);
+            m_driver->click(u"consentGo"_s);
+            QTRY_VERIFY_WITH_TIMEOUT(live.vmOf(machine.id)->host.host == host
+                    && !m_driver->window().workspace()->run.isBusy(),
+                kLong);
+            fit();
+            QCOMPARE(canvas()->pendingSummary(), QString());
+        };
+        fit();
+        m_driver->drag(m_driver->canvas(),
+            inView(item(machinePath(machine)).area.center()),
+            m_driver->canvas(),
+            inView(item(u"providers.home.hosts.pve3"_s).area.topLeft() + QPointF(40, 14)));
+        fit();
+        QCOMPARE(canvas()->pendingSummary(), u"~ worker-1 pve1 → pve3   + worker-6"_s);
+        QCOMPARE(item(machinePath(machine)).container, u"providers.home.hosts.pve3"_s);
+        m_driver->click(u"deployButton"_s);
+        confirmAndExpect(u"pve3"_s);
+
+        m_driver->window().actionRegistry()->action(u"cluster.migrate"_s)->trigger();
+        QTRY_VERIFY(m_driver->see(u"migrationHost"_s));
+        QTest::keyClicks(m_driver->see(u"migrationHost"_s), u"pve2"_s);
+        m_driver->click(u"formAccept"_s);
+        confirmAndExpect(u"pve2"_s);
+    }
+
+    void drawsTheMediaServer()
+    {
+        m_driver.reset();
+        initTestCase();
+        m_driver->window().showWelcome();
+        m_driver->click(u"newButton"_s);
+        QTRY_VERIFY(canvas()->isEmpty());
+        for (const char *tile :
+            {"host", "network", "controlPlanes", "tailscale", "flux", "intelGpuWorker"}) {
+            drop(QString::fromLatin1(tile));
+        }
+        fill(u"field.newDisk"_s, u"library"_s);
+        fill(u"field.dataDisks.library.storage"_s, u"tank"_s);
+        QTest::keyClick(m_driver->see(u"field.dataDisks.library.format"_s), Qt::Key_Down);
+        QTest::keyClick(m_driver->see(u"field.dataDisks.library.format"_s), Qt::Key_Return);
+        fill(u"field.dataDisks.library"_s, u"2048"_s);
+
+        const Castle example
+            = CastleDocument::fromText(contentOf(exampleFile(u"media"_s))).castle().value();
+        QCOMPARE(castle().cluster.extensions, example.cluster.extensions);
+        QVERIFY(castle().cluster.patches == example.cluster.patches);
+        const Group &drawn = castle().groups.last();
+        const Group &wanted = example.groups.last();
+        QCOMPARE(drawn.pciDevices + drawn.extensions + drawn.kernelModules,
+            wanted.pciDevices + wanted.extensions + wanted.kernelModules);
+        QVERIFY(drawn.dataDisks == wanted.dataDisks);
+        QVERIFY(drawn.diskOptions == wanted.diskOptions);
+    }
+
+    void choosesExtensionsFromAList()
+    {
+        QVERIFY(canvas()->session()->change(
+            {{}, {{u"sources.imageFactory"_s, u"https://127.0.0.1:1"_s}}}));
+        QTest::keyClick(m_driver->see(u"field.extensions"_s), Qt::Key_Down, Qt::AltModifier);
+        QTRY_VERIFY(m_driver->textOf(u"extensionSource"_s).contains(u"did not answer"));
+        QTest::keyClicks(m_driver->see(u"extensionSearch"_s), u"zfs"_s);
+        QTest::keyClick(m_driver->see(u"extensionList"_s), Qt::Key_Home);
+        QTest::keyClick(m_driver->see(u"extensionList"_s), Qt::Key_Space);
+        m_driver->click(u"formAccept"_s);
+        QCOMPARE(castle().groups.last().extensions,
+            (QStringList {u"siderolabs/i915"_s, u"siderolabs/zfs"_s}));
     }
 
 private:

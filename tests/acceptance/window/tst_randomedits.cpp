@@ -51,7 +51,7 @@ private Q_SLOTS:
 private:
     void begin(const QString &language);
     void end();
-    /// Edits until there are so many steps of undo.
+    /// Edits until there are this many undo steps, and a tenth as many edits in each place.
     void edit(int steps);
     /// Undoes or redoes one step with the window's own command.
     void trigger(const QString &command);
@@ -111,7 +111,9 @@ void TestRandomEdits::edit(int steps)
     });
     RandomHand hand(m_driver.get(), m_seed);
     QMap<RandomHand::Place, int> edits;
-    for (int i = 0; i < kMostAttempts && session.undoStack()->count() < steps; ++i) {
+    const auto isEnough
+        = [&] { return stack->count() >= steps && std::ranges::min(edits) * 10 >= steps; };
+    for (int i = 0; i < kMostAttempts && !isEnough(); ++i) {
         const QByteArray text = session.text();
         const CanvasLayout layout = session.layout();
         const auto place = hand.edit();
@@ -119,6 +121,7 @@ void TestRandomEdits::edit(int steps)
     }
     m_driver->window().findChild<Workbench *>()->reveal(u"canvas"_s);
     disconnect(record);
+    qInfo() << "edits in canvas, inspector and text:" << edits.values();
     for (const auto place :
         {RandomHand::Place::Canvas, RandomHand::Place::Inspector, RandomHand::Place::Text}) {
         QVERIFY2(edits.value(place) * 10 >= steps, qPrintable(QString::number(edits.value(place))));

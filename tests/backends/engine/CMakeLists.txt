@@ -47,6 +47,11 @@ castello_add_test(volumes/tst_backups LINK castello_test_castlestage)
 castello_add_test(tst_proxmoxchanges LINK castello_test_castlestage)
 castello_add_test(flux/tst_existingrepository LINK castello_test_castlestage)
 castello_add_test(flux/tst_appdata LINK castello_test_castlestage)
+castello_add_test(hardware/tst_devices LINK castello_test_castlestage)
+castello_add_test(hardware/tst_extensions LINK castello_test_castlestage SHARDS 2 SWEEP survivesAKill)
+castello_add_test(hardware/tst_homelabs LINK castello_test_castlestage)
+castello_add_test(hardware/tst_migration LINK castello_test_castlestage SHARDS 4 SWEEP survivesAFaultAtEveryCall
+    PROPERTIES TIMEOUT 3600)
 castello_add_test(tst_everykey LINK castello_test_castlestage)
 castello_add_test(tst_histories LINK castello_test_castlestage SHARDS 16 SWEEP loseNothing PROPERTIES COST 20 TIMEOUT 7200)
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/backends/engine/castlestage.h"
 
+#include "backends/opening/lab/furniture.h"
 #include "backends/providers/aws/awsprovider.h"
 #include "model/providers/porting.h"
 #include "model/providers/proxmox/proxmoxkind.h"
@@ -29,19 +30,19 @@ void furnish(lab::World &world, const Castle &castle)
     for (const HostRef &host : castle.hosts()) {
         hosts << QJsonObject {{u"name"_s, host.host}};
     }
-    for (const ProviderSettings &given : castle.providers) {
-        const ProxmoxSettings provider = proxmoxOf(given);
-        const QJsonArray storages {QJsonObject {{u"name"_s, provider.diskStorage},
-                                       {u"content"_s, QJsonArray {u"images"_s}}},
-            QJsonObject {{u"name"_s, provider.imageStorage},
-                {u"content"_s, QJsonArray {u"import"_s, u"iso"_s}}}};
-        const QString wrong = lab::furnish(world,
-            {{u"hosts"_s, hosts},
-                {u"storages"_s, storages},
-                {u"bridges"_s, QJsonArray::fromStringList(provider.bridges.values())},
-                {u"pools"_s, QJsonArray {provider.pool}}});
-        Q_ASSERT(wrong.isEmpty());
+    const LabFurniture furniture = furnitureFor(castle);
+    QJsonArray storages;
+    for (const LabStorage &storage : furniture.storages) {
+        storages << QJsonObject {
+            {u"name"_s, storage.name}, {u"content"_s, QJsonArray::fromStringList(storage.content)}};
     }
+    const QString wrong = lab::furnish(world,
+        {{u"hosts"_s, hosts},
+            {u"storages"_s, storages},
+            {u"bridges"_s, QJsonArray::fromStringList(furniture.bridges)},
+            {u"devices"_s, QJsonArray::fromStringList(furniture.devices)},
+            {u"pools"_s, QJsonArray::fromStringList(furniture.pools)}});
+    Q_ASSERT(wrong.isEmpty());
 }
 
 } // namespace

@@ -161,9 +161,9 @@ public:
     {
         return holds(talosresource::kVolume, volume, castello::isVolumeEncrypted, stop);
     }
-    Async<bool> hasExtension(QString extension, std::stop_token stop) const override
+    Async<InstalledImage> image(std::stop_token stop) const override
     {
-        return lookForExtension(*this, std::move(extension), std::move(stop));
+        return readImage(*this, std::move(stop));
     }
     Async<AppliedConfig> applyConfiguration(
         Secret config, ApplyTime when, std::stop_token stop) const override
@@ -518,11 +518,10 @@ private:
         co_return links;
     }
 
-    static Async<bool> lookForExtension(GuestMachine self, QString name, std::stop_token stop)
+    static Async<InstalledImage> readImage(GuestMachine self, std::stop_token stop)
     {
         CASTELLO_CO_TRY(extensions, self.list(talosresource::kExtension, stop));
-        co_return std::ranges::any_of(extensions,
-            [&name](const TalosResource &resource) { return isExtension(resource, name); });
+        co_return imageOf(extensions);
     }
 };
 

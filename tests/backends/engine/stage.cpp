@@ -182,6 +182,7 @@ std::shared_ptr<Site> Stage::open()
             std::make_shared<const DirectAddressMap>());
     }
     connect(site, *wire);
+    site->migrations = migrations;
     return site;
 }
 

@@ -49,6 +49,7 @@ public:
     bool isHasty = false;
     /// The folder of the journal; another one is another computer's, on which the same castle lies.
     QString journal = QStringLiteral("journal");
+    QList<MachineId> migrations; ///< as Site::migrations
     bool allowsDataLoss = false; ///< as --allow-data-loss
     bool isWithoutData = false; ///< as --without-data
     /// Sees each plan of run() before it is carried out; may be none.

@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 //
-// Seeded histories of a cluster with data: edits, deploys, kills, lost VMs, failed backups,
-// destroys and redeploys. Whatever fails, Castello's own steps lose no data and no quorum unless
-// the confirmed plan said so, and a deploy that succeeds leaves an API server that answers.
+// Seeded histories of a cluster with data: edits, migrations, deploys, kills, lost VMs, failed
+// backups, destroys and redeploys. Whatever fails, Castello's own steps lose no data and no quorum
+// unless the confirmed plan said so, and a deploy that succeeds leaves an API server that answers.
 // CASTELLO_HISTORIES sets their number, and CASTELLO_SEED runs one.
 
+#include "model/providers/providerkind.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datacopies.h"
 #include "tests/backends/engine/volumes/datastage.h"
@@ -31,6 +32,7 @@ Castle randomCastle(QRandomGenerator &random)
 {
     Castle castle = DataStage::dataCastle(random.bounded(1, 4));
     castle.apps.clear();
+    hostsOf(castle.providers.first()) = {u"pve2"_s};
     castle.components.backups->hasSnapshotController = false;
     castle.components.longhorn->replicas = random.bounded(1, castle.groups[1].count + 1);
     castle.groups[0].count = random.bounded(3) == 0 ? 1 : 3;
@@ -76,6 +78,33 @@ public:
         if (oneIn(3)) {
             deploy(true);
         }
+        deploy(false);
+    }
+
+    /// One machine or a whole group, live or offline, sometimes together with other trouble.
+    void playMigration()
+    {
+        Group &group = oneIn(2) ? controlPlanes() : workers();
+        const HostRef other {u"home"_s, u"pve2"_s};
+        if (oneIn(2)) {
+            group.hosts = {other};
+        } else {
+            group.overrides[1].host = other;
+        }
+        const bool isOffline = oneIn(2);
+        for (auto &[vmid, vm] : m_stage.universe.world.vms) {
+            if (isOffline) {
+                vm.config[u"cpu"_s] = u"host"_s;
+            }
+        }
+        std::ranges::transform(
+            machinesOf(m_stage.castle), std::back_inserter(m_stage.migrations), &Machine::id);
+        log << u"%1 migrates %2"_s.arg(group.key, isOffline ? u"offline"_s : u"live"_s);
+        if (oneIn(3)) {
+            playEpisode();
+            return;
+        }
+        deploy(true);
         deploy(false);
     }
 
@@ -334,6 +363,9 @@ private Q_SLOTS:
         History history(seed);
         for (int i = 0; i < kEpisodes && history.violations.isEmpty(); ++i) {
             history.playEpisode();
+        }
+        if (seed % 2 == 1 && history.violations.isEmpty()) {
+            history.playMigration();
         }
         QVERIFY2(history.violations.isEmpty(),
             qPrintable((history.violations + history.log).join(u'\n').left(3500)));

@@ -1,12 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-// A castle of six machines is deployed, grows, shrinks, changes and is destroyed. Each of these
-// runs is hit once: the application dies before or after one of its calls, or before one of its
-// lines in the journal, or a call or its answer is lost. The next run must bring the world to where
-// an undisturbed life has it. The moments are a sample, plus one for each kind of step that the
-// sample missed. CASTELLO_ALL_MOMENTS takes every moment; CASTELLO_MOMENT=17 or =bootstrap only
+// A castle of six machines is deployed, grows, shrinks, changes, migrates and is destroyed. Each of
+// these runs is hit once: the application dies before or after one of its calls, or before one of
+// its lines in the journal, or a call or its answer is lost. The next run must bring the world to
+// where an undisturbed life has it. The moments are a sample, plus one for each kind of step that
+// the sample missed. CASTELLO_ALL_MOMENTS takes every moment; CASTELLO_MOMENT=17 or =bootstrap only
 // one. In some rows Proxmox's HA manager has the VMs: it goes on with what the dead application
 // asked it for.
+#include "model/providers/providerkind.h"
 #include "tests/backends/engine/castlestage.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/support/castlebuilder.h"
@@ -40,6 +41,10 @@ const QList<Chapter> &chapters()
         {u"change"_s,
             [](Castle &castle) { castle.groups[1].memory = Mebibytes::fromGibibytes(10); }},
         {u"shrink"_s, [](Castle &castle) { castle.groups[1].count = 3; }},
+        {u"migrate"_s,
+            [](Castle &castle) {
+                castle.groups[1].overrides[3].host = HostRef {u"home"_s, u"pve2"_s};
+            }},
         {u"destroy"_s, [](Castle &) {}, Plan::Purpose::Destroy},
     };
     return all;
@@ -47,7 +52,9 @@ const QList<Chapter> &chapters()
 
 Castle sixMachines()
 {
-    return CastleBuilder().castle();
+    Castle castle = CastleBuilder().castle();
+    hostsOf(castle.providers.first()) = {u"pve2"_s};
+    return castle;
 }
 
 /// What happens without a fault.
@@ -60,6 +67,7 @@ struct Reference
 Reference runUndisturbed()
 {
     CastleStage stage(sixMachines());
+    stage.migrations = {machinesOf(stage.castle).last().id};
     Reference reference;
     for (const Chapter &chapter : chapters()) {
         chapter.edit(stage.castle);
@@ -131,13 +139,14 @@ void TestKillPoints::initTestCase()
     QCOMPARE(m_reference.states.size(), chapters().size());
     for (qsizetype i = 0; i < chapters().size(); ++i) {
         const int machines = int(m_reference.states.at(i).filter(u"VM "_s).size());
-        QCOMPARE(machines, (QList {6, 7, 7, 6, 0}).at(i));
+        QCOMPARE(machines, (QList {6, 7, 7, 6, 6, 0}).at(i));
     }
 }
 
 bool TestKillPoints::live(Blow blow, bool isUnderHa, int nth, std::optional<StepKind> during)
 {
     CastleStage stage(sixMachines());
+    stage.migrations = {machinesOf(stage.castle).last().id};
     bool hasCome = false;
     for (qsizetype i = 0; i < chapters().size(); ++i) {
         const Chapter &chapter = chapters().at(i);

@@ -309,8 +309,9 @@ void TestTalosClient::readsResources()
     QCOMPARE(links->size(), 2);
     QCOMPARE(links->at(0).permanentAddress->toString(), u"BC:24:11:00:01:55"_s);
     QVERIFY(!links->at(1).permanentAddress);
-    QCOMPARE(await(client.hasExtension(u"siderolabs/iscsi-tools"_s, {})), Result<bool>(true));
-    QCOMPARE(await(client.hasExtension(u"siderolabs/util-linux-tools"_s, {})), Result<bool>(false));
+    const QStringList extensions = await(client.image({}))->extensions;
+    QVERIFY(extensions.contains(u"siderolabs/iscsi-tools"));
+    QVERIFY(!extensions.contains(u"siderolabs/util-linux-tools"));
 }
 
 void TestTalosClient::answersNoAboutWhatIsNotThere()

@@ -94,6 +94,21 @@ inline Castle anyCastle(const Release &talos, const QByteArray &authority, QRand
         group.taints
             = any({Texts {}, Texts {{u"gpu"_s, u"true:NoSchedule"_s}, {u"a"_s, u"NoExecute"_s}}});
     }
+    if (maybe()) {
+        cluster.hasZoneLabels = true;
+        cluster.proxy = u"http://proxy.lan:3128"_s;
+        cluster.diskEncryption = maybe() ? u"tpm"_s : cluster.diskEncryption;
+        for (Group &group : castle.groups) {
+            group.hasSecureBoot = true;
+            group.extensions = {u"siderolabs/i915"_s};
+            group.kernelModules = {u"i915"_s};
+            group.dataDisks.insert(u"ceph"_s, Mebibytes::fromGibibytes(10));
+            group.diskOptions.insert(u"ceph"_s, {u"tank"_s, DiskFormat::None});
+        }
+        if (castle.components.longhorn && cluster.cni == Cni::Flannel) {
+            castle.components.longhorn->network = u"lan"_s;
+        }
+    }
     return castle;
 }
 

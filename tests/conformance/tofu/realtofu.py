@@ -40,7 +40,7 @@ class Project:
         with urllib.request.urlopen(access["factoryUrl"] + "/schematics", text,
                                     context=ssl.create_default_context(cadata=access["authority"])) as answer:
             known = re.search("[0-9a-f]{64}", answer.read().decode())[0]
-        (self.folder / "schematic.tf").write_text(f'locals {{\n  schematic        = "{known}"\n  served_schematic = "{known}"\n}}\n')
+        (self.folder / "schematic.tf").write_text(f'locals {{ served_schematics = {{ "{known}" = "{known}" }} }}\n')
 
     def run(self, command, *arguments, timeout=600):
         words = self.bench.command("lab", "exec", "--", "tofu", command, "-no-color", *arguments)

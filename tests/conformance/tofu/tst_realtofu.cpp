@@ -44,11 +44,7 @@ resource "terraform_data" "dump" {
 )";
 
 /// In the place of the resource, which would ask the Image Factory.
-const QByteArray kLiteralSchematic = R"(locals {
-  schematic        = filesha256("${path.module}/talos/schematic.yaml")
-  served_schematic = local.schematic
-}
-)";
+const QByteArray kLiteralSchematic = "locals { served_schematics = {} }\n";
 
 QString described(const Machine &machine)
 {

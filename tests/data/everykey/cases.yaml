@@ -14,6 +14,11 @@ variants:
   ipv6:
     cluster.dualStack: true
     networks.lan.ipv6: "fd00:1::/64"
+  office:
+    versions.talos: v1.13.9
+    cluster.proxy: "http://proxy.lan:3128"
+    groups.worker.dataDisks.osd: {size: 200GiB, format: none}
+    secrets.cluster: age1qglrhuy9luggpjvygmf3kk9fnlr87yawae94rn32mhykptu74vhsjcgw2m
 keys:
   apiVersion: {to: castello/v2, gives: invalid}
   kind: {to: Fort, gives: invalid}
@@ -92,6 +97,23 @@ keys:
   groups.worker.memory: {to: 10GiB, gives: step}
   groups.worker.instanceType: {to: t3.2xlarge, gives: step, variant: aws}
   groups.worker.systemDisk: {to: 50GiB, gives: step}
+  cluster.extensions: {to: [siderolabs/zfs], gives: step, variant: office}
+  cluster.kernelArgs: {to: [iommu=pt], gives: step, variant: office}
+  cluster.zoneLabels: {to: true, gives: step}
+  cluster.proxy: {to: "http://proxy.lan:3128", gives: step}
+  cluster.noProxy: {to: [.example.org], gives: step, variant: office}
+  groups.worker.extensions: {to: [siderolabs/zfs], gives: step, variant: office}
+  groups.worker.kernelArgs: {to: [iommu=pt], gives: step, variant: office}
+  groups.worker.kernelModules: {to: [nvme_tcp], gives: step}
+  groups.worker.secureBoot: {to: true, gives: refusal}
+  groups.worker.storage: {to: tank, gives: note}
+  groups.worker.pciDevices: {to: [gpu], gives: step}
+  groups.worker.usbDevices: {to: [zigbee], gives: step}
+  groups.worker.machines.worker-2.pciDevices: {to: [gpu], gives: step}
+  groups.worker.machines.worker-2.usbDevices: {to: [zigbee], gives: step}
+  groups.worker.dataDisks.osd.size: {to: 300GiB, gives: step, variant: office}
+  groups.worker.dataDisks.osd.storage: {to: tank, gives: note, variant: office}
+  groups.worker.dataDisks.osd.format: {to: xfs, gives: step, variant: office}
   groups.worker.dataDisks: {to: {longhorn: 50GiB}, gives: note}
   groups.worker.labels: {to: {zone: cellar}, gives: step}
   groups.worker.taints: {to: {gpu: "yes:PreferNoSchedule"}, gives: step}
@@ -106,6 +128,8 @@ keys:
   components.longhorn.replicas: {to: 1, gives: step}
   components.metallb.pool: {to: 192.168.1.240-192.168.1.245, gives: step}
   components.traefik.address: {to: 192.168.1.241, gives: step}
+  components.longhorn.network: {to: lan, gives: step}
+  components.traefik.tunnel: {to: true, gives: step}
   components.traefik.dashboard: {to: true, gives: step}
   components.certManager.issuer: {to: production, gives: step}
   components.certManager.email: {to: root@example.org, gives: step}
@@ -140,6 +164,7 @@ keys:
   apps.blog.resources.memoryLimit: {to: 1GiB, gives: step}
   charts.notes.repository: {to: "https://charts.example.com", gives: step}
   charts.notes.version: {to: 1.0.1, gives: step}
+  charts.notes.credentials: {to: registry-notes, gives: step, variant: office}
   charts.notes.chart: {to: memos, gives: step}
   charts.notes.namespace: {to: office, gives: step}
   charts.notes.privileged: {to: true, gives: step}

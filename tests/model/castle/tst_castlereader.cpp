@@ -192,7 +192,8 @@ void TestCastleReader::refuses_data()
     row(u"metadata.id"_s, "42", u"bad-value"_s, u"UUID"_s);
     row(u"metadata.id"_s, "00000000-0000-0000-0000-000000000000", u"bad-value"_s, u"UUID"_s);
     row(u"metadata.protected"_s, "yes", u"wrong-type"_s, u"true or false"_s);
-    row(u"versions.talos"_s, "1.13", u"wrong-type"_s, u"in quotes"_s, u"\"1.13\""_s);
+    row(u"versions.contract"_s, "1.13", u"wrong-type"_s, u"start with v"_s, u"v1.13"_s);
+    row(u"versions.longhorn"_s, "1.13", u"wrong-type"_s, u"in quotes"_s, u"\"1.13\""_s);
     row(u"providers.home.pool"_s, "''", u"bad-value"_s, u"is empty"_s);
     row(u"gitops.workloads"_s, "ssh://x", u"wrong-type"_s, u"a mapping"_s);
     row(u"components.longhorn.replicas"_s, "0", u"out-of-range"_s, u"from 1"_s);

@@ -67,7 +67,8 @@ void TestImportCastle::knowsTheExtensionsOfTheArticle()
         "      - image: ghcr.io/siderolabs/gvisor:v1\n"}});
     QVERIFY2(read.castle, qPrintable(read.error));
     QVERIFY(read.castle->components.longhorn); // which is what they were for
-    QVERIFY(mentions(read.left, u"gvisor"_s) && !mentions(read.left, u"iscsi-tools"_s));
+    QVERIFY(read.text.contains("extensions: [siderolabs/gvisor]"));
+    QVERIFY(!mentions(read.left, u"gvisor"_s) && !mentions(read.left, u"iscsi-tools"_s));
 }
 
 void TestImportCastle::takesATalhelperConfig()
@@ -136,15 +137,14 @@ nodes:
     const Network lan = castle.networks.value(u"lan"_s);
     QCOMPARE(lan.cidr.toString(), u"10.1.0.0/24"_s);
     QCOMPARE(lan.mtu, 9000);
-    QCOMPARE(castle.groups.size(), 2);
+    QCOMPARE(castle.groups.size(), 3); // the workers have different images
     QCOMPARE(castle.groups.first().patches.size(), 1);
-    const Group &worker = castle.groups.last();
-    QVERIFY(worker.labels.isEmpty()); // a machine's own take the place of its role's
-    QCOMPARE(worker.overrides.value(1).patches.size(), 1);
-    QCOMPARE(worker.overrides.value(2).patches.size(), 1);
+    // A machine's own labels replace those of its role.
+    QCOMPARE(castle.groups[1].labels.keys(), {u"disk"_s});
+    QCOMPARE(castle.groups[2].labels.keys(), {u"zone"_s});
     QVERIFY(castle.components.longhorn);
     QVERIFY(mentions(read.left, u"talconfig.yaml:25: machine.install.disk"_s));
-    QVERIFY(mentions(read.left, u"nvidia-container-toolkit"_s));
+    QCOMPARE(castle.groups[1].extensions.filter(u"nvidia-container-toolkit").size(), 1);
     QVERIFY(mentions(read.left, u"machine.files"_s));
     QCOMPARE(read.machines().first(), u"anna controlplane 10.1.0.11"_s);
     QVERIFY(!read.text.contains("TOKEN"));

@@ -27,13 +27,16 @@ public:
     {
         switch (step.kind) {
         case StepKind::EnsureImage:
-            world.hasImage.insert(*step.host, true);
+            world.images[*step.host].append(step.group);
             break;
         case StepKind::CreateVm:
             create(step);
             break;
         case StepKind::ConfigureVm:
             configure(step);
+            break;
+        case StepKind::MigrateVm:
+            vm(step).host = machineOf(step).host;
             break;
         case StepKind::ResizeDisk:
             for (const DiskMatch &disk : matchDisks(machineOf(step), vm(step))) {

@@ -275,9 +275,6 @@ void TestChangeSteps::whatAConfigCannotChangeIsSaid()
     seen.talosVersion = u"v1.13.10"_s;
     seen.kubernetesVersion = castle.versions.kubernetes;
     QVERIFY(deploy(castle, world).noteTexts().join(u'\n').contains(u"talosctl upgrade --nodes"_s));
-    seen.missingExtensions = {u"siderolabs/iscsi-tools"_s};
-    QVERIFY(planDeploy(castle, world).error().message.contains(u"iscsi-tools"_s));
-    seen.missingExtensions.clear();
 
     castle.versions.kubernetes = u"v1.9.0"_s;
     QVERIFY(planDeploy(castle, world).error().message.contains(u"cannot go back"_s));

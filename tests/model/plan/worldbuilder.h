@@ -110,7 +110,7 @@ inline ObservedWorld healthyWorld(const Castle &castle)
                 u"v1.13.9"_s});
         world.machines[machine.id].address = machine.address();
         world.kubernetesNodes.insert(machine.name, machine.id.uuid);
-        world.hasImage.insert(machine.host, true);
+        world.images.insert(machine.host, {QString()});
     }
     return world;
 }

@@ -131,10 +131,7 @@ inline QList<BrokenCastle> brokenCastles()
         u"chart-name"_s,
         chart(u"a"_s, u"namespace: longhorn-system"_s),
         u"charts.a"_s);
-    row("two charts in one namespace",
-        u"chart-name"_s,
-        chart(u"a"_s) + chart(u"b"_s, u"namespace: a"_s),
-        u"charts.b"_s);
+
     row("a chart after nothing",
         u"chart-order"_s,
         chart(u"a"_s, u"after: [traefik]"_s),

@@ -198,6 +198,22 @@ void TestValidate::everyRuleIsListedAndTested()
         listed.insert(rule.id);
     }
     listed -= ofTheText;
+    // tst_homelabrules
+    listed -= {u"chart-login"_s,
+        u"data-disk-format"_s,
+        u"device-mapping"_s,
+        u"extension-missing"_s,
+        u"extension-name"_s,
+        u"extension-unknown"_s,
+        u"gateway-missing"_s,
+        u"kernel-args"_s,
+        u"longhorn-network"_s,
+        u"patch-installer"_s,
+        u"patch-reference"_s,
+        u"patch-secret"_s,
+        u"proxy-bypassed"_s,
+        u"proxy-form"_s,
+        u"typographic-quotes"_s};
     QCOMPARE(m_testedRules - listed, QSet<QString>());
     QCOMPARE(listed - m_testedRules, QSet<QString>());
 }

@@ -366,6 +366,9 @@ void TestSceneBuilder::aMachineIsDrawnWhereItRuns()
     Picture picture;
     deploy(picture);
     picture.castle.groups[1].overrides[2].host = {u"home"_s, u"pve2"_s};
+    QCOMPARE(
+        picture.scene().find(u"groups.worker.machines.worker-2"_s)->detail, u"moves from pve"_s);
+    picture.live.setDeployed(picture.castle); // without the migration
     const CanvasItem machine = *picture.scene().find(u"groups.worker.machines.worker-2"_s);
     QCOMPARE(machine.container, hostPath(kPve));
     QCOMPARE(machine.state, ItemState::Running); // no deploy would change it
@@ -411,6 +414,7 @@ void TestSceneBuilder::survivalFollowsThePlacement()
     Picture picture;
     deploy(picture);
     picture.castle.groups[0].hosts = {kPve, {u"home"_s, u"pve2"_s}, {u"home"_s, u"pve3"_s}};
+    picture.live.setDeployed(picture.castle); // without the migrations
     QCOMPARE(picture.scene().find(u"groups.controlplane"_s)->footer, u"survives no host"_s);
     deploy(picture);
     QVERIFY(picture.scene().find(u"groups.controlplane"_s)->footer.startsWith(u"survives 1 host"));

@@ -47,6 +47,19 @@ LineField::LineField(const SchemaField &field, const QStringList &suggestions, Q
     row->addWidget(button);
 }
 
+void LineField::setChooser(std::function<void()> open)
+{
+    m_openChooser = std::move(open);
+    auto *button = new QToolButton(this);
+    button->setObjectName(u"openChooser"_s);
+    button->setIcon(icon(u"search"_s, IconTint::Muted));
+    button->setAccessibleName(tr("Choose from a list"));
+    button->setToolTip(tr("Choose from a list (Alt+Down in the field)"));
+    button->setFocusPolicy(Qt::NoFocus);
+    connect(button, &QToolButton::clicked, this, m_openChooser);
+    layout()->addWidget(button);
+}
+
 QWidget *LineField::input() const
 {
     return m_line;
@@ -66,10 +79,11 @@ void LineField::display(const FieldState &state)
 
 bool LineField::eventFilter(QObject *watched, QEvent *event)
 {
-    if (m_menu && event->type() == QEvent::KeyPress) {
+    if ((m_menu || m_openChooser) && event->type() == QEvent::KeyPress) {
         const auto *key = static_cast<QKeyEvent *>(event);
         if (key->key() == Qt::Key_Down && key->modifiers() & Qt::AltModifier) {
-            m_menu->popup(m_line->mapToGlobal(m_line->rect().bottomLeft()));
+            m_openChooser ? m_openChooser()
+                          : m_menu->popup(m_line->mapToGlobal(m_line->rect().bottomLeft()));
             return true;
         }
     }

@@ -4,6 +4,8 @@
 
 #include "app/panels/inspector/fields/fieldeditor.h"
 
+#include <functional>
+
 class QLineEdit;
 class QMenu;
 
@@ -18,6 +20,9 @@ public:
     LineField(const SchemaField &field, const QStringList &suggestions, QWidget *parent);
     [[nodiscard]] QWidget *input() const override;
 
+    /// Adds a button that calls `open`, as Alt+Down does.
+    void setChooser(std::function<void()> open);
+
 protected:
     void display(const FieldState &state) override;
     [[nodiscard]] QString shown() const override;
@@ -31,6 +36,7 @@ private:
     QStringList m_suggestions;
     QLineEdit *m_line;
     QMenu *m_menu = nullptr; ///< only with suggestions
+    std::function<void()> m_openChooser;
 };
 
 } // namespace castello

@@ -134,9 +134,16 @@ Async<int> imagesAdd(Arguments arguments, const Console *console, std::stop_toke
     CASTELLO_CO_TRY(clusters, clustersOf(arguments, console, stop));
     const HttpFile file {arguments.positional.value(1), {}};
     QJsonArray list;
+    bool isComplete = true;
     for (const ProxmoxPointer &cluster : std::as_const(clusters)) {
         CASTELLO_CO_TRY(missing, listMissingImages(cluster, stop));
-        for (const MissingImage &image : std::as_const(missing)) {
+        const auto images
+            = file.path.isEmpty() ? missing : takeImagesOfFile(cluster->castle, missing, file.path);
+        if (!images) {
+            co_return std::unexpected(images.error());
+        }
+        isComplete = isComplete && missing.isEmpty();
+        for (const MissingImage &image : *images) {
             const QString host = image.host.toString();
             list.append(QJsonObject {{u"host"_s, host}, {u"url"_s, image.url.toString()}});
             console->print(Text::tr("%1 needs %2").arg(host, image.url.toString()));
@@ -150,7 +157,10 @@ Async<int> imagesAdd(Arguments arguments, const Console *console, std::stop_toke
             ? Remedy(Text::tr("Download exactly that image, then add it"),
                   SuggestedCommand {Suggestion::AddImage, arguments.scope(), {u"IMAGE"_s}})
                   .toString()
-            : Text::tr("No image is missing."));
+            : isComplete
+            ? Text::tr("No image is missing.")
+            : Text::tr(
+                  "Other images are still missing; run the command without a file to list them."));
     console->printJson({{file.path.isEmpty() ? u"missing"_s : u"added"_s, list}});
     co_return 0;
 }

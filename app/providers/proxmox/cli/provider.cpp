@@ -157,7 +157,7 @@ Async<int> providerCommands(Arguments arguments, const Console *console, std::st
             token,
             {},
             {},
-            rightsOnCpuModels(opened->castle, key, std::nullopt)
+            rightsOfMachines(opened->castle, key, std::nullopt)
                 + (arguments.isForTofu ? rightsOfTofu(provider) : QList<RequiredRight>()));
         for (const QString &command : commands) {
             console->print(command);

@@ -46,8 +46,14 @@ Async<ImageInventory> updateImages(
             }
         }
         CASTELLO_CO_TRY(missing, listMissingImages(cluster, stop));
-        while (!file.path.isEmpty() && !missing.isEmpty()) {
-            CASTELLO_CO_CHECK(addCachedImage(cluster, missing.takeFirst(), file, stop));
+        const auto supplied = file.path.isEmpty()
+            ? QList<MissingImage>()
+            : takeImagesOfFile(cluster->castle, missing, file.path);
+        if (!supplied) {
+            co_return std::unexpected(supplied.error());
+        }
+        for (const MissingImage &image : *supplied) {
+            CASTELLO_CO_CHECK(addCachedImage(cluster, image, file, stop));
         }
         CASTELLO_CO_TRY(present, listCachedImages(cluster, stop));
         inventory.present += present;

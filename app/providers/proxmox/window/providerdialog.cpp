@@ -243,7 +243,7 @@ void ProviderDialog::followChoice()
         m_login->name(),
         server,
         m_survey ? vnetZones(m_survey->view) : VnetZones(),
-        rightsOnCpuModels(m_workspace->session.castle(), key(), server)));
+        rightsOfMachines(m_workspace->session.castle(), key(), server)));
     if (m_survey) {
         m_verdict->judge(key(), provider, *m_survey);
     }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/factory/imagefactory.h"
 
+#include "model/versions/extensions.h"
+
 #include <QCryptographicHash>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -21,7 +23,7 @@ namespace {
 const QRegularExpression &imagePattern()
 {
     static const QRegularExpression pattern(
-        u"([0-9a-f]{64})/(v\\d+\\.\\d+\\.\\d+)/(([a-z]+)-amd64\\.(qcow2|raw|iso))$"_s);
+        u"([0-9a-f]{64})/(v\\d+\\.\\d+\\.\\d+)/(([a-z]+)-amd64(?:-secureboot)?\\.(qcow2|raw|iso))$"_s);
     return pattern;
 }
 
@@ -95,6 +97,16 @@ ApiResponse ImageFactory::handle(const ApiRequest &request)
         ApiResponse response;
         response.contentType = "application/json";
         response.body = QJsonDocument(versions()).toJson(QJsonDocument::Compact);
+        return response;
+    }
+    if (request.method == "GET" && request.path.endsWith("/extensions/official")) {
+        QJsonArray list;
+        for (const QString &name : knownExtensionNames() + furtherExtensions) {
+            list << QJsonObject {{u"name"_s, name}};
+        }
+        ApiResponse response;
+        response.contentType = "application/json";
+        response.body = QJsonDocument(list).toJson(QJsonDocument::Compact);
         return response;
     }
     const bool isRead = request.method == "GET" || request.method == "HEAD";

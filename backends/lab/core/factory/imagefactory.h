@@ -40,6 +40,8 @@ public:
     /// What such an image holds.
     [[nodiscard]] std::optional<FactoryImage> describe(const QString &image) const;
 
+    QStringList furtherExtensions; ///< listed besides the official ones that Castello knows
+
 private:
     QMap<QString, QByteArray> m_schematics; ///< id → text
 };

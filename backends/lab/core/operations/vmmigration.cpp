@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/operations/vmmigration.h"
 
+#include "backends/lab/core/devices.h"
 #include "backends/lab/core/operations/drives.h"
 #include "backends/lab/core/operations/vmconfig.h"
 
@@ -168,6 +169,10 @@ Work migrateVm(World *world, Task *task, QString host, int vmid, MigrationReques
         co_return aborted(task, {noConfigText(host, vmid)});
     }
     if (const QString obstacle = migrationObstacle(*world, *vm, request); !obstacle.isEmpty()) {
+        co_return aborted(task, {obstacle});
+    }
+    if (const QString obstacle = deviceObstacleToMigration(*world, *vm, request.target);
+        !obstacle.isEmpty()) {
         co_return aborted(task, {obstacle});
     }
     if (!world->hosts.value(request.target).isReachable) {

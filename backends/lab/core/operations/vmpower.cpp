@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/operations/vmpower.h"
 
+#include "backends/lab/core/devices.h"
 #include "backends/lab/core/operations/vmconfig.h"
 
 namespace castello::lab {
@@ -106,6 +107,9 @@ Work startVm(World *world, Task *task, QString host, int vmid)
         task->warn(u"no efidisk configured! Using temporary efivars disk."_s);
     }
     applyPending(*world, *vm);
+    if (QString missing = deviceObstacleToStart(*world, *vm); !missing.isEmpty()) {
+        co_return missing;
+    }
     vm->pid = task->pid + 1;
     co_await Sleep(world->scheduler, timing::kStart);
     switchOn(*world, *vm);

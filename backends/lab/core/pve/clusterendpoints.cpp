@@ -113,6 +113,26 @@ void resources(ApiCall &call)
 }
 
 /// Says what is free and reserves nothing.
+// Source: pve-manager 9.2 PVE::API2::Cluster::Mapping::PCI and USB, index.
+void listMappings(ApiCall &call, const QString &bus)
+{
+    QJsonArray list;
+    for (const auto &[name, hosts] : call.world->mappings.asKeyValueRange()) {
+        if (!name.startsWith(bus) || !call.may(u"/mapping/"_s + name, u"Mapping.Use"_s)) {
+            continue;
+        }
+        QJsonArray entries;
+        for (const QString &host : std::as_const(hosts)) {
+            entries << (bus == u"usb" ? u"id=10c4:ea60,node=%1"_s.arg(host)
+                                      : u"id=8086:46a6,node=%1,path=0000:%2:00.0"_s.arg(host).arg(
+                                            entries.size() + 10));
+        }
+        list << QJsonObject {
+            {u"id"_s, name.section(u'/', 1)}, {u"description"_s, QString()}, {u"map"_s, entries}};
+    }
+    call.respond(dataResponse(list));
+}
+
 void nextId(ApiCall &call)
 {
     const auto &vms = call.world->vms;
@@ -211,6 +231,18 @@ QList<ApiEndpoint> clusterEndpoints()
             {},
             ruleMap({{.name = u"type"_s, .choices = {u"vm"_s, u"storage"_s, u"node"_s, u"sdn"_s}}}),
             resources},
+        {"GET",
+            u"/cluster/mapping/pci"_s,
+            false,
+            {},
+            ruleMap({{.name = u"check-node"_s}}),
+            [](ApiCall &call) { listMappings(call, u"pci"_s); }},
+        {"GET",
+            u"/cluster/mapping/usb"_s,
+            false,
+            {},
+            ruleMap({{.name = u"check-node"_s}}),
+            [](ApiCall &call) { listMappings(call, u"usb"_s); }},
         {"GET",
             u"/cluster/nextid"_s,
             false,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/pve/vmchecks.h"
 
+#include "backends/lab/core/devices.h"
 #include "backends/lab/core/operations/vmconfig.h"
 #include "backends/lab/core/pve/configkeys.h"
 
@@ -26,6 +27,18 @@ static std::optional<ApiResponse> refuseValue(
             if (isBarred && !before.split(u';').contains(tag)) {
                 return refusal(u"/"_s, u"Sys.Modify for modifying tag '%1'"_s.arg(tag));
             }
+        }
+    }
+    // Source: qemu-server 9.2 check_hostpci_perm and check_usb_perm.
+    if (isDeviceKey(key) && !value.isEmpty() && !value.endsWith(u"spice") && !call.who.isRoot()) {
+        const QString mapping = mappingOf(key, value);
+        if (mapping.isEmpty()) {
+            return errorResponse(500,
+                u"only root can set '%1' config for %2 devices"_s.arg(
+                    key, key.startsWith(u"usb") ? u"real"_s : u"non-mapped"_s));
+        }
+        if (!call.may(u"/mapping/"_s + mapping, u"Mapping.Use"_s)) {
+            return refusal(u"/mapping/"_s + mapping, u"Mapping.Use"_s);
         }
     }
     const QString model = value.section(u',', 0, 0);

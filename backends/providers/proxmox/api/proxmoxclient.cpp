@@ -217,6 +217,17 @@ Async<Upid> ProxmoxClient::resizeDisk(HostRef host,
         std::move(stop));
 }
 
+Async<Upid> ProxmoxClient::migrateVm(
+    HostRef host, int vmid, QString target, bool isLive, std::stop_token stop) const
+{
+    FormParameters parameters {{u"target"_s, target}};
+    if (isLive) {
+        parameters += FormParameters {{u"online"_s, u"1"_s}, {u"with-local-disks"_s, u"1"_s}};
+    }
+    return changeByTask(
+        m_wire, "POST", vmPath(host, vmid, {u"migrate"_s}), parameters, std::move(stop));
+}
+
 Async<Upid> ProxmoxClient::startVm(HostRef host, int vmid, std::stop_token stop) const
 {
     return changeByTask(

@@ -47,6 +47,10 @@ public:
     [[nodiscard]] Async<TagPolicy> tagPolicy(std::stop_token stop) const;
     /// Vnets that the token may audit, with their zones. GET /cluster/sdn/vnets
     [[nodiscard]] Async<QMap<QString, QString>> vnets(std::stop_token stop) const;
+    /// The mappings of a bus (`pci` or `usb`) that the token may see, as `pci/NAME`. GET
+    /// /cluster/mapping/{bus}
+    [[nodiscard]] Async<QMap<QString, DeviceMapping>> mappings(
+        HostRef host, QString bus, std::stop_token stop) const;
     /// What the host's processors can do, as in /proc/cpuinfo. GET /nodes/{node}/status
     [[nodiscard]] Async<QStringList> processorFlags(HostRef host, std::stop_token stop) const;
     /// Hosts, VMs and storages that the token may see, in one request. GET /cluster/resources
@@ -156,6 +160,9 @@ public:
         Mebibytes size,
         QString digest,
         std::stop_token stop) const;
+    /// With its local disks. Under HA the task only passes the request on. POST …/migrate
+    [[nodiscard]] Async<Upid> migrateVm(
+        HostRef host, int vmid, QString target, bool isLive, std::stop_token stop) const;
     /// POST …/status/start
     [[nodiscard]] Async<Upid> startVm(HostRef host, int vmid, std::stop_token stop) const;
     /// Has the guest end by itself; the plug is pulled when that takes longer. Nobody else can

@@ -3,6 +3,7 @@
 // The reading half of ProxmoxClient, but for VMs: proxmoxvmreads.cpp.
 #include "backends/providers/proxmox/api/hostaddresses.h"
 #include "backends/providers/proxmox/api/overview.h"
+#include "backends/providers/proxmox/api/propertystring.h"
 #include "backends/providers/proxmox/api/proxmoxclient.h"
 #include "backends/providers/proxmox/api/proxmoxpower.h"
 #include "backends/providers/proxmox/api/vmwire.h"
@@ -96,6 +97,30 @@ Async<QMap<QString, QString>> readVnets(ProxmoxWire wire, std::stop_token stop)
         zones.insert(vnet[u"vnet"].toString(), vnet[u"zone"].toString());
     }
     co_return zones;
+}
+
+Async<QMap<QString, DeviceMapping>> readMappings(
+    ProxmoxWire wire, QString host, QString bus, std::stop_token stop)
+{
+    const QStringList path {u"cluster"_s, u"mapping"_s, bus};
+    const FormParameters parameters {{u"check-node"_s, host}};
+    CASTELLO_CO_TRY(data, wire.read(path, parameters, std::move(stop)));
+    QMap<QString, DeviceMapping> mappings;
+    for (const QJsonValue &listed : data.toArray()) {
+        DeviceMapping &mapping = mappings[bus + u'/' + listed[u"id"].toString()];
+        mapping.isMediated = isTrue(listed[u"mdev"]);
+        for (const QJsonValue &entry : listed[u"map"].toArray()) {
+            mapping.devices
+                += PropertyString::parse(entry.toString()).value(u"node"_s) == host ? 1 : 0;
+        }
+        for (const QJsonValue &check :
+            listed[bus == u"pci" ? u"checks"_s : u"errors"_s].toArray()) {
+            if (check[u"severity"] == "error"_L1) {
+                mapping.errors.append(check[u"message"].toString().trimmed());
+            }
+        }
+    }
+    co_return mappings;
 }
 
 Async<TagPolicy> readTagPolicy(ProxmoxWire wire, std::stop_token stop)
@@ -272,6 +297,12 @@ Async<HostBridges> ProxmoxClient::bridges(HostRef host, std::stop_token stop) co
 Async<QMap<QString, QString>> ProxmoxClient::vnets(std::stop_token stop) const
 {
     return readVnets(m_wire, std::move(stop));
+}
+
+Async<QMap<QString, DeviceMapping>> ProxmoxClient::mappings(
+    HostRef host, QString bus, std::stop_token stop) const
+{
+    return readMappings(m_wire, host.host, std::move(bus), std::move(stop));
 }
 
 Async<TagPolicy> ProxmoxClient::tagPolicy(std::stop_token stop) const

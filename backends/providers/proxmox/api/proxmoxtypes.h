@@ -158,7 +158,8 @@ struct VmSpec : Hardware
     QList<VmCard> cards; ///< net0 first
     QList<IpAddress> nameservers;
     bool enablesAgent = false; ///< of a clone; else it stays as the template has it
-    bool keepsDisksInFiles = false; ///< diskStorage is a directory, also one on NFS or SMB
+    QStringList fileStorages; ///< those that are directories, also on NFS or SMB
+    QMap<QString, QString> dataStorages; ///< of new data disks, by planned place; else diskStorage
 };
 
 /// A VM as it is to be cloned from a template. It bears the template's tags and an SMBIOS UUID of
@@ -183,6 +184,14 @@ struct ProxmoxTemplate
     QStringList bridges; ///< of its cards, in their order
     bool hasOwnCloudInit = false; ///< files of its own in place of what Proxmox would write
     friend bool operator==(const ProxmoxTemplate &, const ProxmoxTemplate &) = default;
+};
+
+/// A resource mapping, as one host has it.
+struct DeviceMapping
+{
+    int devices = 0;
+    bool isMediated = false; ///< several VMs can share a device
+    QStringList errors {}; ///< of Proxmox's own check against the hardware
 };
 
 struct ProxmoxVolume

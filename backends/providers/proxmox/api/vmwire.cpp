@@ -4,6 +4,7 @@
 
 #include "backends/providers/proxmox/api/propertystring.h"
 #include "model/providers/proxmox/machinecards.h"
+#include "model/providers/proxmox/machinedevices.h"
 #include "model/providers/proxmox/processortype.h"
 
 #include <QRegularExpression>
@@ -34,18 +35,19 @@ QString importedDisk(const VmSpec &spec)
         .toString();
 }
 
-PropertyString newVolume(const VmSpec &spec, qint64 gibibytes)
+PropertyString newVolume(const VmSpec &spec, qint64 gibibytes, const QString &place = {})
 {
-    PropertyString volume = bare(spec.diskStorage + u':' + QString::number(gibibytes));
-    if (spec.keepsDisksInFiles) { // a raw file would prevent snapshots of the VM
+    const QString storage = spec.dataStorages.value(place, spec.diskStorage);
+    PropertyString volume = bare(storage + u':' + QString::number(gibibytes));
+    if (spec.fileStorages.contains(storage)) { // a raw file would prevent snapshots of the VM
         volume.add(u"format"_s, u"qcow2"_s);
     }
     return volume;
 }
 
-QString emptyDisk(const VmSpec &spec, Mebibytes size)
+QString emptyDisk(const VmSpec &spec, Mebibytes size, qsizetype number = 0)
 {
-    return newVolume(spec, (size.count + 1023) / 1024)
+    return newVolume(spec, (size.count + 1023) / 1024, u"scsi%1"_s.arg(number))
         .add(u"discard"_s, u"on"_s)
         .add(u"ssd"_s, u"1"_s)
         .toString();
@@ -141,9 +143,34 @@ FormParameters dataDisks(const VmSpec &spec, const QStringList &taken = {})
     FormParameters disks;
     FreePlaces places(taken);
     for (const Mebibytes &size : spec.dataDisks) {
-        disks.append({places.next(), emptyDisk(spec, size)});
+        disks.append({places.next(), emptyDisk(spec, size, disks.size() + 1)});
     }
     return disks;
+}
+
+FormParameters newDevices(const VmSpec &spec, const ObservedVm &vm, bool hasPciExpress)
+{
+    FormParameters parameters;
+    const DeviceChanges changes = deviceChanges(spec, vm);
+    for (const auto &[slot, mapping] : changes.attached.asKeyValueRange()) {
+        const bool isExpress = hasPciExpress && slot.startsWith(u"hostpci");
+        parameters.append({slot, u"mapping="_s + mapping + (isExpress ? u",pcie=1"_s : QString())});
+    }
+    return parameters;
+}
+
+/// Proxmox takes one list of keys to delete.
+void addDeletions(FormParameters &parameters, QStringList keys)
+{
+    for (const auto &[key, value] : std::as_const(parameters)) {
+        if (key == u"delete") {
+            keys.prepend(value);
+        }
+    }
+    parameters.removeIf([](const auto &parameter) { return parameter.first == u"delete"; });
+    if (!keys.isEmpty()) {
+        parameters.append({u"delete"_s, keys.join(u',')});
+    }
 }
 
 /// Where a template without a cloud-init drive has room for one. Odd places of the bus `ide` do not
@@ -263,8 +290,11 @@ FormParameters createParameters(const VmSpec &spec)
     if (spec.proxmox.cpuType.isEmpty()) {
         parameters.append({u"cpu"_s, kUsualProcessor});
     }
+    if (spec.hasSecureBoot) { // the EFI disk has no keys, so the ISO enrolls those of Talos
+        parameters.append({u"tpmstate0"_s, spec.diskStorage + u":1,version=v2.0"_s});
+    }
     return parameters + hardwareParameters(spec) + networkCards(spec) + systemDisk(spec)
-        + nameservers(spec) + dataDisks(spec);
+        + nameservers(spec) + dataDisks(spec) + newDevices(spec, {}, true);
 }
 
 FormParameters cloneParameters(const CloneSpec &spec)
@@ -308,7 +338,7 @@ FormParameters cloneConfigParameters(
         parameters.append({u"cpu"_s, kUsualProcessor});
     }
     return parameters + hardwareParameters(spec) + networkCards(spec) + nameservers(spec)
-        + dataDisks(spec, taken);
+        + dataDisks(spec, taken) + newDevices(spec, clone, clone.proxmox.hasPciExpress);
 }
 
 static FormParameters changedCards(const VmSpec &spec, const ObservedVm &vm)
@@ -336,9 +366,7 @@ static FormParameters changedCards(const VmSpec &spec, const ObservedVm &vm)
     for (const int slot : match.surplus) {
         gone.append(u"net%1"_s.arg(slot));
     }
-    if (!gone.isEmpty()) {
-        parameters.append({u"delete"_s, gone.join(u',')});
-    }
+    addDeletions(parameters, gone);
     return parameters;
 }
 
@@ -365,10 +393,17 @@ FormParameters changeParameters(const VmSpec &spec,
     FormParameters parameters = hardwareParameters(spec);
     parameters.removeIf([&has](const auto &parameter) { return has.contains(parameter); });
     parameters += changedCards(spec, vm);
+    if (vm.claim && !deviceDrift(spec, vm).isEmpty()) {
+        OwnershipClaim claim = *vm.claim;
+        claim.devices = devicesOf(spec);
+        parameters.append({u"description"_s, withOwnershipClaim(vm.description, claim)});
+        parameters += newDevices(spec, vm, vm.proxmox.hasPciExpress);
+        addDeletions(parameters, deviceChanges(spec, vm).detached);
+    }
     FreePlaces places(taken);
     const QMap<int, Mebibytes> further = byNumber(disks);
     for (const auto &[number, size] : further.asKeyValueRange()) {
-        parameters.append({places.next(number), emptyDisk(spec, size)});
+        parameters.append({places.next(number), emptyDisk(spec, size, number)});
     }
     return parameters;
 }
@@ -410,6 +445,10 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
     vm->isTemplate = text(config.value("template"_L1)) == u"1"_s;
     vm->lock = text(config.value("lock"_L1));
     vm->isProtected = text(config.value("protection"_L1)) == u"1"_s;
+    vm->proxmox.hasPciExpress = text(config.value("machine"_L1)).contains(u"q35");
+    // `local-zfs:base-900-disk-0/vm-420-disk-0`; on LVM-thin a clone is independent.
+    vm->proxmox.isLinkedClone
+        = !vm->isTemplate && text(config.value("scsi0"_L1)).section(u':', 1).contains(u"base-");
     vm->proxmox.hasSnapshots = config.contains("parent"_L1);
     vm->tags = text(config.value("tags"_L1)).split(tagSeparator, Qt::SkipEmptyParts);
     vm->tags.sort();
@@ -446,7 +485,12 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
             vm->proxmox.hasCloudInitDrive = true;
         } else if (key.startsWith(u"unused")) {
             vm->proxmox.unusedDisks.append(disk.bare());
+        } else if (key.startsWith(u"hostpci") || key.startsWith(u"usb")) {
+            if (disk.value(u"host"_s).value_or(disk.bare()) != u"spice") {
+                vm->proxmox.devices.insert(key, disk.value(u"mapping"_s).value_or(QString()));
+            }
         } else if (isDrivePlace(key) && isDataDrive(disk)) {
+            vm->proxmox.diskStorages.insert(key, disk.bare().section(u':', 0, 0));
             vm->disks.insert(
                 key, {parseDiskSize(*disk.value(u"size"_s)).value_or(0) / (1024 * 1024)});
             if (!disk.value(u"ssd"_s) && !disk.value(u"discard"_s)) {

@@ -53,9 +53,12 @@ Async<QList<CachedImage>> listCachedImages(ProxmoxPointer cluster, std::stop_tok
         }
         CASTELLO_CO_TRY(shared, isShared(cluster, host, storage, stop));
         hasSeenAll = shared;
-        const QString needed = imageFileName(proxmoxSchematic(cluster->castle),
-            cluster->castle.versions.talos,
-            ways.value(host, ImagePath::Import));
+        QStringList needed;
+        for (const Group &group : std::as_const(cluster->castle.groups)) {
+            needed.append(
+                proxmoxImage(cluster->castle, ways.value(host, ImagePath::Import), group.key)
+                    .fileName());
+        }
         CASTELLO_CO_TRY(volumes, readBothKinds(cluster, host, storage, stop));
         for (const ProxmoxVolume &volume : std::as_const(volumes)) {
             const QString fileName = volume.id.section(u'/', -1);
@@ -66,7 +69,7 @@ Async<QList<CachedImage>> listCachedImages(ProxmoxPointer cluster, std::stop_tok
                     volume.id,
                     volume.bytes,
                     volume.created,
-                    fileName == needed});
+                    needed.contains(fileName)});
             }
         }
     }
@@ -94,24 +97,53 @@ Async<void> removeCachedImage(ProxmoxPointer cluster, CachedImage image, std::st
 Async<QList<MissingImage>> listMissingImages(ProxmoxPointer cluster, std::stop_token stop)
 {
     CASTELLO_CO_TRY(ways, chooseImageWays(cluster, stop));
-    const Schematic schematic = proxmoxSchematic(cluster->castle);
-    const QString version = cluster->castle.versions.talos;
     QList<MissingImage> missing;
+    QStringList shared; // files that one host has answered for all
     for (const auto &[host, way] : ways.asKeyValueRange()) {
-        const QString name = imageFileName(schematic, version, way);
-        CASTELLO_CO_TRY(
-            image, lookAtImage(cluster, host, name, std::make_shared<CopiesSeen>(), stop));
-        if (image.kind != ImageState::Kind::Whole && image.kind != ImageState::Kind::Coming) {
-            missing.append({host,
-                name,
-                cluster->factory.imageUrl(schematicId(schematic), version, factoryFile(way))});
-        }
-        CASTELLO_CO_TRY(shared, isShared(cluster, host, cluster->settings.imageStorage, stop));
-        if (shared) {
-            break;
+        for (const QString &owner : imageOwnersOn(cluster->castle, host)) {
+            const ProxmoxImage wanted = proxmoxImage(cluster->castle, way, owner);
+            const QString name = wanted.fileName();
+            if (shared.contains(name)) {
+                continue;
+            }
+            CASTELLO_CO_TRY(
+                image, lookAtImage(cluster, host, name, std::make_shared<CopiesSeen>(), stop));
+            if (image.kind != ImageState::Kind::Whole && image.kind != ImageState::Kind::Coming) {
+                missing.append({host,
+                    name,
+                    cluster->factory.imageUrl(
+                        schematicId(wanted.schematic), wanted.version, wanted.factoryFile())});
+            }
+            CASTELLO_CO_TRY(
+                isForAll, isShared(cluster, host, cluster->settings.imageStorage, stop));
+            if (isForAll) {
+                shared.append(name);
+            }
         }
     }
     co_return missing;
+}
+
+Result<QList<MissingImage>> takeImagesOfFile(
+    const Castle &castle, QList<MissingImage> &missing, const QString &path)
+{
+    const auto hasOtherImage = [&castle](const Group &group) {
+        return imageOwner(castle, group.key) != imageOwner(castle, castle.groups.first().key);
+    };
+    if (missing.isEmpty() || std::ranges::none_of(castle.groups, hasOtherImage)) {
+        return std::exchange(missing, {});
+    }
+    const auto isIt = [name = QFileInfo(path).fileName()](
+                          const MissingImage &image) { return image.fileName == name; };
+    QList<MissingImage> taken;
+    std::ranges::copy_if(missing, std::back_inserter(taken), isIt);
+    if (missing.removeIf(isIt) == 0) {
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("The groups have different images, so the file must have the name of its "
+                     "image. Save %1 as %2")
+                .arg(missing.first().url.toString(), missing.first().fileName));
+    }
+    return taken;
 }
 
 Async<void> addCachedImage(

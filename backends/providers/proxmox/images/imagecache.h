@@ -50,4 +50,9 @@ struct MissingImage
 [[nodiscard]] Async<void> addCachedImage(
     ProxmoxPointer cluster, MissingImage image, HttpFile file, std::stop_token stop);
 
+/// Removes the images that a local file supplies from `missing`, and returns them. Errors:
+/// InvalidInput if the castle has several images and the file has the name of none that is missing.
+[[nodiscard]] Result<QList<MissingImage>> takeImagesOfFile(
+    const Castle &castle, QList<MissingImage> &missing, const QString &path);
+
 } // namespace castello

@@ -3,7 +3,6 @@
 #include "backends/providers/proxmox/images/imagefile.h"
 
 #include "model/base/text.h"
-#include "model/providers/proxmox/talosimage.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -19,18 +18,17 @@ using namespace std::chrono_literals;
 namespace {
 
 /// Under a name of this process's own until it is complete.
-Async<void> download(
-    ProxmoxPointer cluster, ImagePath way, QString path, StepNotes *context, std::stop_token stop)
+Async<void> download(ProxmoxPointer cluster,
+    ProxmoxImage image,
+    QString path,
+    StepNotes *context,
+    std::stop_token stop)
 {
     const QString part = u"%1.%2.part"_s.arg(path).arg(QCoreApplication::applicationPid());
     const HttpFile target {
         part, reportPercent(context, Text::tr("this computer to download the image: %1 %"))};
-    const auto fetched
-        = co_await cluster->factory.fetchImage(schematicId(proxmoxSchematic(cluster->castle)),
-            cluster->castle.versions.talos,
-            factoryFile(way),
-            target,
-            stop);
+    const auto fetched = co_await cluster->factory.fetchImage(
+        schematicId(image.schematic), image.version, image.factoryFile(), target, stop);
     const bool isInPlace = fetched && (QFile::rename(part, path) || QFile::exists(path));
     QFile::remove(part); // what is left of it
     if (isInPlace || !fetched) {
@@ -42,8 +40,9 @@ Async<void> download(
 } // namespace
 
 Async<QString> fetchToUs(
-    ProxmoxPointer cluster, ImagePath way, QString file, StepNotes *context, std::stop_token stop)
+    ProxmoxPointer cluster, ProxmoxImage image, StepNotes *context, std::stop_token stop)
 {
+    const QString file = image.fileName();
     const QString path = cluster->images->path + u'/' + file;
     while (cluster->images->onTheirWay.contains(file)) {
         context->report(Text::tr("this computer to download the image for another host"));
@@ -57,7 +56,7 @@ Async<QString> fetchToUs(
             Text::tr("the folder %1 cannot be made").arg(cluster->images->path));
     }
     cluster->images->onTheirWay.insert(file);
-    const auto downloaded = co_await download(cluster, way, path, context, stop);
+    const auto downloaded = co_await download(cluster, image, path, context, stop);
     cluster->images->onTheirWay.remove(file);
     if (!downloaded) {
         co_return std::unexpected(downloaded.error());

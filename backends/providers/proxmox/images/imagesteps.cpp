@@ -113,9 +113,9 @@ Async<void> awaitImage(ProxmoxPointer cluster,
 Async<void> haveFetched(
     ProxmoxPointer cluster, StepOrder step, QString file, StepNotes *context, std::stop_token stop)
 {
-    const QUrl url = cluster->factory.imageUrl(schematicId(proxmoxSchematic(cluster->castle)),
-        cluster->castle.versions.talos,
-        factoryFile(step.image));
+    const ProxmoxImage image = proxmoxImage(cluster->castle, step.image, step.group);
+    const QUrl url = cluster->factory.imageUrl(
+        schematicId(image.schematic), image.version, image.factoryFile());
     context->report(Text::tr("%1 to download the image").arg(step.host->toString()));
     const auto begun = co_await cluster->client->downloadImage(
         *step.host, cluster->settings.imageStorage, url, file, stop);
@@ -127,7 +127,8 @@ Async<void> haveFetched(
 Async<void> sendImage(
     ProxmoxPointer cluster, StepOrder step, QString file, StepNotes *context, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(path, fetchToUs(cluster, step.image, file, context, stop));
+    CASTELLO_CO_TRY(path,
+        fetchToUs(cluster, proxmoxImage(cluster->castle, step.image, step.group), context, stop));
     const QString target = step.host->toString();
     const HttpFile local {
         path, reportPercent(context, Text::tr("the image to be sent to %1: %2 %").arg(target))};
@@ -177,19 +178,19 @@ Async<QString> ensureImage(
     ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
     const QString storage = cluster->settings.imageStorage;
-    const Schematic schematic = proxmoxSchematic(cluster->castle);
-    const QString version = cluster->castle.versions.talos;
-    const QString file = imageFileName(schematic, version, step.image);
+    const ProxmoxImage wanted = proxmoxImage(cluster->castle, step.image, step.group);
+    const QString file = wanted.fileName();
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(before, settled(cluster, step, file, context, stop));
     if (before == ImageState::Kind::Whole) {
         co_return Text::tr("lies on %1").arg(storage);
     }
-    const QString id = schematicId(schematic);
+    const QString id = schematicId(wanted.schematic);
     context->report(Text::tr("the Image Factory to know the schematic"));
-    CASTELLO_CO_CHECK(cluster->factory.registerSchematic(canonicalText(schematic), id, stop));
+    CASTELLO_CO_CHECK(
+        cluster->factory.registerSchematic(canonicalText(wanted.schematic), id, stop));
     context->report(Text::tr("the Image Factory to build the image"));
-    CASTELLO_CO_CHECK(cluster->factory.warmImage(id, version, factoryFile(step.image), stop));
+    CASTELLO_CO_CHECK(cluster->factory.warmImage(id, wanted.version, wanted.factoryFile(), stop));
     const bool isTorn = before == ImageState::Kind::Torn;
     const auto brought = co_await bringImage(cluster, step, file, isTorn, context, stop);
     if (!brought && (isTorn || brought.error().code == ErrorCode::Cancelled)) {

@@ -4,6 +4,7 @@
 #include "backends/providers/proxmox/preflight/storagecontent.h"
 #include "model/base/shellword.h"
 #include "model/base/text.h"
+#include "model/providers/proxmox/machinedisks.h"
 
 #include <algorithm>
 
@@ -33,18 +34,6 @@ QList<ProxmoxHost> measuredHosts(const Judge &judge)
             return host.isOnline && host.cores > 0 && judge.hosts.contains(host.name);
         });
     return measured;
-}
-
-Mebibytes disksOf(const QList<Machine> &machines)
-{
-    Mebibytes sum;
-    for (const Machine &machine : machines) {
-        sum.count += machine.systemDisk.count;
-        for (const Mebibytes &disk : machine.dataDisks) {
-            sum.count += disk.count;
-        }
-    }
-    return sum;
 }
 
 /// The storage, when the host has it and it can be used; findings else.
@@ -80,7 +69,9 @@ const ProxmoxStorage *findUsable(Judge &judge, const QString &host, const QStrin
 void requireRoom(Judge &judge, const QString &host, const ProxmoxStorage &storage)
 {
     const bool isFirst = judge.hosts.first() == host;
-    const Mebibytes needed = disksOf(storage.isShared ? judge.machines : judge.machinesOn(host));
+    const Mebibytes needed
+        = spaceByStorage(judge.provider, storage.isShared ? judge.machines : judge.machinesOn(host))
+              .value(storage.name);
     const Mebibytes left {storage.availableBytes / (1024 * 1024)};
     if (needed <= left || (storage.isShared && !isFirst)) {
         return;
@@ -108,12 +99,14 @@ void requireRoom(Judge &judge, const QString &host, const ProxmoxStorage &storag
 void requireContent(Judge &judge, const ProxmoxStorage &storage, const QString &content)
 {
     if (!storage.content.contains(content)) {
+        QStringList allowed = contentToAllow(judge.provider, judge.server, storage).split(u',')
+            << content;
+        allowed.removeDuplicates();
         judge.error(u"storage"_s,
             u".storage"_s,
             Text::tr("the storage %1 does not take “%2”").arg(storage.name, content),
             Text::tr("allow it with “pvesm set %1 --content %2”")
-                .arg(shellWord(storage.name),
-                    contentToAllow(judge.provider, judge.server, storage)));
+                .arg(shellWord(storage.name), allowed.join(u',')));
     }
 }
 
@@ -174,15 +167,23 @@ void judgeMemory(Judge &judge)
 void judgeStorages(Judge &judge)
 {
     for (const QString &host : judge.view.storages.keys()) {
-        if (const auto *disks = findUsable(judge, host, judge.provider.diskStorage)) {
-            requireContent(judge, *disks, u"images"_s);
-            requireRoom(judge, host, *disks);
+        const QList<Machine> machines = judge.machinesOn(host);
+        for (const QString &storage : machines.isEmpty()
+                ? QStringList {judge.provider.diskStorage}
+                : spaceByStorage(judge.provider, machines).keys()) {
+            if (const auto *disks = findUsable(judge, host, storage)) {
+                requireContent(judge, *disks, u"images"_s);
+                requireRoom(judge, host, *disks);
+            }
         }
-        if (!judge.provider.templateVm.isEmpty()) {
+        if (!judge.provider.templateVm.isEmpty() || judge.isAboutExistingVms) {
             continue; // no image is needed
         }
         if (const auto *images = findUsable(judge, host, judge.provider.imageStorage)) {
             judgeImages(judge, host, *images);
+            if (std::ranges::any_of(machines, &Machine::hasSecureBoot)) {
+                requireContent(judge, *images, u"iso"_s);
+            }
         }
     }
 }

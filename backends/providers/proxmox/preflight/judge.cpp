@@ -43,6 +43,7 @@ static QList<Diagnostic> judgeBy(Judge judge)
              judgeMemory,
              judgeStorages,
              judgeTemplates,
+             judgeDevices,
              judgeBridges}) {
         rule(judge);
     }
@@ -107,7 +108,40 @@ QList<Diagnostic> judgeMachineRights(
     judge.machines.removeIf(
         [&provider](const Machine &machine) { return machine.host.provider != provider; });
     judgeTags(judge, castleIdOrRehearsalId(castle));
-    requireRights(judge, rightsOnCpuModels(castle, provider, judge.server));
+    requireRights(judge, rightsOfMachines(castle, provider, judge.server));
+    return judge.findings;
+}
+
+QList<Diagnostic> judgeExistingVms(const Castle &castle,
+    const QString &provider,
+    const QList<Machine> &machines,
+    const ProviderView &view,
+    bool areMigrated)
+{
+    using namespace preflighting;
+    const ProxmoxSettings known = proxmoxOf(castle.providers.value(provider));
+    Judge judge {provider,
+        known,
+        machines,
+        view,
+        {},
+        view.capabilities(),
+        vnetZones(view),
+        rightsOfMachines(castle, provider, view.capabilities()),
+        {},
+        true};
+    for (const Machine &machine : machines) {
+        judge.hosts.append(machine.host.host);
+    }
+    judge.hosts.removeDuplicates();
+    if (areMigrated) {
+        judge.required.append(rightToMigrate(known));
+        judgeHosts(judge);
+    }
+    for (const auto &rule :
+        {judgeRights, judgeProcessors, judgeMemory, judgeStorages, judgeDevices, judgeBridges}) {
+        rule(judge);
+    }
     return judge.findings;
 }
 

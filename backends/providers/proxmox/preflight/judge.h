@@ -21,6 +21,7 @@ struct Judge
     VnetZones zones;
     QList<RequiredRight> required; ///< rights
     QList<Diagnostic> findings {};
+    bool isAboutExistingVms = false; ///< which need no image
 
     /// `subject` is a path below the provider: `.storage`.
     void add(Severity severity,
@@ -58,6 +59,9 @@ void judgeMemory(Judge &judge);
 void judgeStorages(Judge &judge);
 /// A finding when the storage does not take that type of content.
 void requireContent(Judge &judge, const ProxmoxStorage &storage, const QString &content);
+// devicerules.cpp
+void judgeDevices(Judge &judge);
+
 // imagerules.cpp
 /// Which kind of image the host's machines get, and whether the image storage takes that kind.
 void judgeImages(Judge &judge, const QString &host, const ProxmoxStorage &images);

@@ -4,6 +4,8 @@
 
 #include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/providers/proxmox/preflight/questions.h"
+#include "model/providers/proxmox/machinedevices.h"
+#include "model/providers/proxmox/machinedisks.h"
 
 #include <algorithm>
 
@@ -73,10 +75,51 @@ QList<Question> questionsFor(const ProxmoxPointer &cluster,
     return questions;
 }
 
-} // namespace
+/// VMs that the token may not see can hold a device too; then the start of the machine fails.
+Async<void> seeDevices(
+    ProxmoxPointer cluster, HostRef host, std::shared_ptr<ProviderView> view, std::stop_token stop)
+{
+    const QStringList buses {QStringLiteral("pci"), QStringLiteral("usb")};
+    for (const QString &bus : buses) {
+        CASTELLO_CO_TRY(mappings, cluster->client->mappings(host, bus, stop));
+        view->mappings[host.host].insert(mappings);
+    }
+    QList<VmSummary> listed = cluster->inventory.vms;
+    listed.removeIf([&host](const VmSummary &vm) { return vm.host != host; });
+    const QList<VmidRange> all {{1, std::numeric_limits<int>::max()}};
+    CASTELLO_CO_TRY(vms,
+        cluster->client->observeVms(listed, cluster->settings.pool, all, cluster->knownVms, stop));
+    std::ranges::copy_if(vms, std::back_inserter(view->runningVms), &ObservedVm::isRunning);
+    co_return {};
+}
 
-Async<QList<Diagnostic>> checkCluster(
-    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
+const ObservedVm *knownVmOf(const ProxmoxCluster &cluster, const Machine &machine)
+{
+    const auto vm = std::ranges::find(
+        cluster.knownVms, std::optional(machine.id.uuid), &ObservedVm::systemUuid);
+    return vm == cluster.knownVms.cend() ? nullptr : &*vm;
+}
+
+/// Gives the machine the storages that its disks are on. Only disks that are copied to another host
+/// take space again.
+void takeExistingDisks(Machine &machine, const ObservedVm &vm, const ProxmoxInventory &inventory)
+{
+    for (const DiskMatch &disk : matchDisks(machine, vm)) {
+        if (disk.isMissing()) {
+            continue;
+        }
+        const QString storage = vm.proxmox.diskStorages.value(disk.place);
+        const bool stays = vm.host == machine.host
+            || std::ranges::any_of(inventory.storages.value(vm.host.host),
+                [&storage](const ProxmoxStorage &it) { return it.name == storage && it.isShared; });
+        const bool isSystem = disk.volume.isEmpty();
+        (isSystem ? machine.proxmox.storage : machine.diskOptions[disk.volume].storage) = storage;
+        (isSystem ? machine.systemDisk : machine.dataDisks[disk.volume])
+            = stays ? Mebibytes() : disk.found;
+    }
+}
+
+Async<ProviderView> viewFor(ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
 {
     QList<HostRef> hosts;
     for (const Machine &machine : std::as_const(machines)) {
@@ -92,20 +135,35 @@ Async<QList<Diagnostic>> checkCluster(
     if (isGranted(view->permissions, QStringLiteral("/"), QStringLiteral("Sys.Audit"))) {
         CASTELLO_CO_CHECK(put(cluster->client->tagPolicy(stop), &view->tags));
     }
-    co_return judgeProvider(cluster->castle, cluster->key, machines, *view);
+    for (const Machine &machine : std::as_const(machines)) {
+        const QString &host = machine.host.host;
+        if (!devicesOf(machine).isEmpty() && !view->mappings.contains(host)
+            && !view->troubles.contains(host)) {
+            CASTELLO_CO_CHECK(seeDevices(cluster, machine.host, view, stop));
+        }
+    }
+    co_return *view;
+}
+
+} // namespace
+
+Async<QList<Diagnostic>> checkCluster(
+    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(view, viewFor(cluster, machines, stop));
+    co_return judgeProvider(cluster->castle, cluster->key, machines, view);
 }
 
 Async<QList<Diagnostic>> checkChanges(
     ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
 {
     for (Machine &machine : machines) {
-        const auto vm = std::ranges::find(std::as_const(cluster->knownVms),
-            std::optional(machine.id.uuid),
-            &ObservedVm::systemUuid);
-        if (vm == cluster->knownVms.cend()) {
+        const ObservedVm *vm = knownVmOf(*cluster, machine);
+        if (vm == nullptr) {
             continue;
         }
         machine.host = vm->host;
+        takeExistingDisks(machine, *vm, cluster->inventory);
         const auto host = std::ranges::find(
             std::as_const(cluster->inventory.hosts), vm->host.host, &ProxmoxHost::name);
         const bool fitsHost
@@ -114,12 +172,24 @@ Async<QList<Diagnostic>> checkChanges(
             machine.memory.count = std::max<qint64>(machine.memory.count - vm->memory.count, 0);
         }
     }
-    CASTELLO_CO_TRY(findings, checkCluster(cluster, machines, stop));
-    static const QStringList rules {QStringLiteral("preflight-cores"),
-        QStringLiteral("preflight-memory"),
-        QStringLiteral("preflight-bridge")};
-    findings.removeIf([](const Diagnostic &finding) { return !rules.contains(finding.rule); });
-    co_return findings;
+    CASTELLO_CO_TRY(view, viewFor(cluster, machines, stop));
+    co_return judgeExistingVms(cluster->castle, cluster->key, machines, view, false);
+}
+
+Async<QList<Diagnostic>> checkMigrations(
+    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
+{
+    for (Machine &machine : machines) {
+        if (const ObservedVm *vm = knownVmOf(*cluster, machine)) {
+            takeExistingDisks(machine, *vm, cluster->inventory);
+            for (const QString &slot : deviceChanges(machine, *vm).unmanaged) {
+                (slot.startsWith(u"usb") ? machine.usbDevices : machine.pciDevices)
+                    .append(vm->proxmox.devices.value(slot));
+            }
+        }
+    }
+    CASTELLO_CO_TRY(view, viewFor(cluster, machines, stop));
+    co_return judgeExistingVms(cluster->castle, cluster->key, machines, view, true);
 }
 
 } // namespace castello

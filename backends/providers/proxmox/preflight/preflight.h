@@ -15,4 +15,8 @@ namespace castello {
 [[nodiscard]] Async<QList<Diagnostic>> checkChanges(
     ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop);
 
+/// As Provider::preflightMigrations.
+[[nodiscard]] Async<QList<Diagnostic>> checkMigrations(
+    ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop);
+
 } // namespace castello

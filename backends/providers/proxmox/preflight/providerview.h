@@ -23,6 +23,9 @@ struct ProviderView
     QList<SeenTemplate> templates; ///< that the castle can mean; of a provider that names one
     bool hasPool = true;
     TagPolicy tags;
+    QMap<QString, QMap<QString, DeviceMapping>>
+        mappings; ///< by host; only where machines need devices
+    QList<ObservedVm> runningVms; ///< on those hosts
 
     /// What the release can do; of one that Castello cannot use, what the newest can.
     [[nodiscard]] ProxmoxCapabilities capabilities() const
@@ -50,5 +53,13 @@ struct ProviderView
 /// includes it.
 [[nodiscard]] QList<Diagnostic> judgeMachineRights(
     const Castle &castle, const QString &provider, const ProviderView &view);
+
+/// Whether existing VMs can run as these machines on their hosts. The machines have only the memory
+/// and the disks that the host must provide in addition.
+[[nodiscard]] QList<Diagnostic> judgeExistingVms(const Castle &castle,
+    const QString &provider,
+    const QList<Machine> &machines,
+    const ProviderView &view,
+    bool areMigrated);
 
 } // namespace castello

@@ -3,6 +3,8 @@
 #include "backends/providers/proxmox/preflight/rights.h"
 
 #include "model/castle/machine.h"
+#include "model/providers/proxmox/machinedevices.h"
+#include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 
 #include <QRegularExpression>
@@ -40,6 +42,30 @@ QStringList hostsOf(const Castle &castle, const QString &provider)
     }
     hosts.removeDuplicates();
     return hosts;
+}
+
+/// Source: qemu-server 9.2 PVE::API2::Qemu check_hostpci_perm and check_usb_perm.
+QList<RequiredRight> rightsOnHardware(const Castle &castle, const QString &key)
+{
+    const ProxmoxSettings provider = proxmoxOf(castle.providers.value(key));
+    QList<Machine> machines = machinesOf(castle);
+    machines.removeIf([&key](const Machine &machine) { return machine.host.provider != key; });
+    QList<RequiredRight> rights;
+    for (const QString &storage : spaceByStorage(provider, machines).keys()) {
+        if (storage != provider.diskStorage) {
+            rights.append({u"/storage/"_s + storage,
+                {u"Datastore.AllocateSpace"_s, u"Datastore.Audit"_s},
+                u"CastelloDisks"_s});
+        }
+    }
+    for (const Machine &machine : std::as_const(machines)) {
+        for (const QString &device : devicesOf(machine)) {
+            if (const RequiredRight right = rightOnDevice(device); !rights.contains(right)) {
+                rights.append(right);
+            }
+        }
+    }
+    return rights;
 }
 
 /// One storage may have both parts.
@@ -136,7 +162,7 @@ QList<RequiredRight> rightsOnBridges(QStringList bridges, const VnetZones &zones
     return rights;
 }
 
-QList<RequiredRight> rightsOnCpuModels(
+QList<RequiredRight> rightsOfMachines(
     const Castle &castle, const QString &provider, const std::optional<ProxmoxCapabilities> &server)
 {
     static const QRegularExpression custom(uR"((?:\A|,|cputype=)custom-([^,]+))"_s);
@@ -148,7 +174,7 @@ QList<RequiredRight> rightsOnCpuModels(
         }
     }
     models.removeDuplicates();
-    QList<RequiredRight> rights;
+    QList<RequiredRight> rights = rightsOnHardware(castle, provider);
     for (const QString &model : !server || server->hasCpuMappings() ? models : QStringList()) {
         rights.append({u"/mapping/cpu/"_s + model, {u"Mapping.Use"_s}, u"CastelloCpuModel"_s});
     }
@@ -195,6 +221,16 @@ QList<RequiredRight> rightsOfTofu(const ProxmoxSettings &provider)
         {u"/storage/"_s + provider.imageStorage,
             {u"Datastore.Allocate"_s},
             u"CastelloTofuImages"_s}};
+}
+
+RequiredRight rightToMigrate(const ProxmoxSettings &provider)
+{
+    return {u"/pool/"_s + provider.pool, {u"VM.Migrate"_s}, u"CastelloMigrate"_s};
+}
+
+RequiredRight rightOnDevice(const QString &device)
+{
+    return {u"/mapping/"_s + device, {u"Mapping.Use"_s}, u"CastelloDevices"_s};
 }
 
 } // namespace castello

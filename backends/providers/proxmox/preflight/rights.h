@@ -45,8 +45,9 @@ using VnetZones = QMap<QString, QString>;
 [[nodiscard]] bool mayFetch(
     const ProxmoxPermissions &permissions, const QString &host, const ProxmoxCapabilities &server);
 
-/// What `cpuType: custom-…` asks for; where the release is not known, what any of them asks.
-[[nodiscard]] QList<RequiredRight> rightsOnCpuModels(const Castle &castle,
+/// What devices, the groups' own storages and `cpuType: custom-…` ask for; where the release is not
+/// known, what any of them asks.
+[[nodiscard]] QList<RequiredRight> rightsOfMachines(const Castle &castle,
     const QString &provider,
     const std::optional<ProxmoxCapabilities> &server);
 
@@ -65,5 +66,11 @@ using VnetZones = QMap<QString, QString>;
 /// guest agents, and deletes the image. Source: qemu-server 9.2 PVE::API2::Qemu create_vm;
 /// pve-storage 9.1 PVE::API2::Storage::Content delete.
 [[nodiscard]] QList<RequiredRight> rightsOfTofu(const ProxmoxSettings &provider);
+
+/// Asked for only when a VM is migrated. Source: qemu-server 9.2 PVE::API2::Qemu migrate_vm.
+[[nodiscard]] RequiredRight rightToMigrate(const ProxmoxSettings &provider);
+
+/// To attach or detach `pci/NAME` or `usb/NAME`.
+[[nodiscard]] RequiredRight rightOnDevice(const QString &device);
 
 } // namespace castello

@@ -7,6 +7,8 @@
 #include "backends/providers/proxmox/steps/vmsteps.h"
 #include "model/base/text.h"
 #include "model/providers/providerkind.h"
+#include "model/providers/proxmox/machinedevices.h"
+#include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/talosimage.h"
 
 #include <algorithm>
@@ -24,6 +26,7 @@ QString descriptionOf(const StepOrder &step, const std::optional<QUuid> &clone =
 {
     OwnershipClaim claim = step.claim;
     claim.clone = clone;
+    claim.devices = devicesOf(*step.wanted);
     return withOwnershipClaim(
         Text::tr("%1 of the castle %2, made by Castello. The next line says whose "
                  "it is: leave it as it is.")
@@ -51,12 +54,13 @@ VmSpec specOf(const ProxmoxCluster &cluster, const Machine &machine, int vmid, c
     spec.name = machine.name;
     spec.pool = provider.pool;
     spec.smbiosUuid = machine.id.uuid;
-    spec.diskStorage = provider.diskStorage;
-    spec.keepsDisksInFiles = std::ranges::any_of(
-        cluster.inventory.storages.value(machine.host.host), [&](const ProxmoxStorage &storage) {
-            return storage.name == provider.diskStorage
-                && (storage.type == u"dir" || storage.type == u"nfs" || storage.type == u"cifs");
-        });
+    spec.diskStorage = storageOf(provider, machine);
+    spec.dataStorages = storagesOfFurtherDisks(provider, machine, {});
+    for (const ProxmoxStorage &storage : cluster.inventory.storages.value(machine.host.host)) {
+        if (storage.type == u"dir" || storage.type == u"nfs" || storage.type == u"cifs") {
+            spec.fileStorages.append(storage.name);
+        }
+    }
     spec.image = image;
     spec.systemDisk = machine.systemDisk;
     spec.dataDisks = machine.dataDisks.values();
@@ -132,8 +136,7 @@ Async<void> sendCreate(ProxmoxPointer cluster,
 {
     const auto proxmox = cluster->client;
     const QString storage = cluster->settings.imageStorage;
-    const QString file = imageFileName(
-        proxmoxSchematic(cluster->castle), cluster->castle.versions.talos, step.image);
+    const QString file = proxmoxImage(cluster->castle, step.image, machine.groupKey).fileName();
     CASTELLO_CO_TRY(image, proxmox->findImage(*step.host, storage, file, stop));
     if (!image) {
         co_return failure(ErrorCode::NotFound,
@@ -204,7 +207,7 @@ Async<void> sendClone(ProxmoxPointer cluster,
     spec.pool = provider.pool;
     spec.description = descriptionOf(step, clone);
     spec.isLinked = provider.linkedClone.value_or(true);
-    spec.diskStorage = provider.diskStorage;
+    spec.diskStorage = storageOf(provider, machine);
     auto begun = co_await proxmox->cloneVm(spec, stop);
     if (!begun && saysCannotLink(begun.error()) && !provider.linkedClone) {
         spec.isLinked = false; // refused at once, so that nothing was made

@@ -89,6 +89,7 @@ Async<QString> configureVm(
     }
     VmSpec spec = specOf(*cluster, *machine, vmidOf(step), {});
     spec.host = *step.host; // it stays where it is
+    spec.dataStorages = storagesOfFurtherDisks(cluster->settings, *machine, vm);
     const auto begun
         = co_await cluster->client->changeVm(spec, furtherDisks(*machine, vm), vm, stop);
     CASTELLO_CO_CHECK(followOrLook(cluster, step, begun, isAsAsked, context, stop));

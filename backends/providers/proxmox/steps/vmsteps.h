@@ -34,6 +34,10 @@ namespace castello::proxmox {
 [[nodiscard]] Async<QString> destroyVm(
     ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop);
 
+// migratevm.cpp
+[[nodiscard]] Async<QString> migrateVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop);
+
 // images/imagesteps.cpp
 [[nodiscard]] Async<QString> ensureImage(
     ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop);

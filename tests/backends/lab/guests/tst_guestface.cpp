@@ -160,7 +160,7 @@ void TestGuestFace::bringsUpACluster()
     QCOMPARE(QCoro::waitFor(worker.stage({}))->stage, TalosStage::Stage::Running);
     QVERIFY(*QCoro::waitFor(worker.isVolumeReady(u"u-longhorn"_s, {})));
     QVERIFY(*QCoro::waitFor(worker.isServiceHealthy(u"ext-iscsid"_s, {})));
-    QVERIFY(*QCoro::waitFor(worker.hasExtension(u"siderolabs/iscsi-tools"_s, {})));
+    QVERIFY(QCoro::waitFor(worker.image({}))->extensions.contains(u"siderolabs/iscsi-tools"));
     const auto kubeconfig = QCoro::waitFor(first.kubeconfig({}));
     QVERIFY2(kubeconfig.has_value(), qPrintable(kubeconfig.error_or(Error {}).toString()));
     QVERIFY(kubeconfig->reveal().contains("https://192.168.1.150:6443"));

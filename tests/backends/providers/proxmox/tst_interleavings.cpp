@@ -116,7 +116,7 @@ public:
             makeTemplate();
         }
         const Castle castle = smallCastle(m_isCloned);
-        const QString image = imageFileName(proxmoxSchematic(castle), castle.versions.talos);
+        const QString image = proxmoxImage(castle).fileName();
         lab::Storage &images = m_bench.world.hosts[u"pve1"_s].storages[u"local"_s];
         images.volumes[u"import/"_s + image] = images.volumes.value(u"import/guest.qcow2"_s);
     }

@@ -133,10 +133,10 @@ void provideImage(LabBench &bench, const Castle &castle)
     for (lab::Host &host : bench.world.hosts) {
         lab::Storage &images = host.storages[u"local"_s];
         const lab::Volume disk = images.volumes.value(u"import/guest.qcow2"_s);
-        images.volumes[u"import/"_s + imageFileName(schematic, talos)] = disk;
+        images.volumes[u"import/"_s + ProxmoxImage(schematic, talos).fileName()] = disk;
         lab::Volume iso = disk;
         iso.content = u"iso"_s;
-        images.volumes[u"iso/"_s + imageFileName(schematic, talos, ImagePath::Iso)] = iso;
+        images.volumes[u"iso/"_s + ProxmoxImage(schematic, talos, ImagePath::Iso).fileName()] = iso;
     }
 }
 

@@ -68,7 +68,8 @@ void TestGenerateTalos::theBuilderMakesTheSample()
     QVERIFY(document);
     const CastleReading sample = readCastle(*document);
     QVERIFY(sample.castle);
-    const Castle built = CastleBuilder().castle();
+    Castle built = CastleBuilder().castle();
+    built.cluster.hasZoneLabels = true;
     QCOMPARE(built.versions, sample.castle->versions);
     QCOMPARE(built.groups, sample.castle->groups);
     QCOMPARE(built.networks, sample.castle->networks);

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void hasTheFactorysId();
     void writesEveryField();
     void reproducesSharedVectors();
+    void quotesKernelArgsLikeTheFactory();
     void namesFiles();
 };
 
@@ -151,25 +152,35 @@ void TestSchematic::reproducesSharedVectors()
     }
 }
 
+void TestSchematic::quotesKernelArgsLikeTheFactory()
+{
+    Schematic schematic;
+    schematic.extraKernelArgs = {u"-console"_s, u"off"_s, u"console=ttyS0,115200"_s};
+    // Computed by pkg/schematic of siderolabs/image-factory 26b95ca.
+    QCOMPARE(schematicId(schematic),
+        u"2becb4cecb153f5406a80d41c52042e4ca15154b9650b03f60ea6bca8e347aa4"_s);
+}
+
 void TestSchematic::namesFiles()
 {
     const Schematic schematic = proxmoxSchematic(CastleBuilder().castle());
     const QString id = schematicId(schematic);
-    QCOMPARE(imagePath(id, u"v1.13.9"_s), u"/image/%1/v1.13.9/nocloud-amd64.qcow2"_s.arg(id));
-    QCOMPARE(imagePath(id, u"v1.13.9"_s, ImagePath::Iso),
+    QCOMPARE(ProxmoxImage(schematic, u"v1.13.9"_s).factoryPath(),
+        u"/image/%1/v1.13.9/nocloud-amd64.qcow2"_s.arg(id));
+    QCOMPARE(ProxmoxImage(schematic, u"v1.13.9"_s, ImagePath::Iso).factoryPath(),
         u"/image/%1/v1.13.9/nocloud-amd64.iso"_s.arg(id));
     for (const ImagePath way : {ImagePath::Import, ImagePath::Iso}) {
-        QVERIFY(isImageFileName(imageFileName(schematic, u"v1.13.9"_s, way)));
+        QVERIFY(isImageFileName(ProxmoxImage(schematic, u"v1.13.9"_s, way).fileName()));
     }
-    QCOMPARE(imageFileName(schematic, u"v1.13.9"_s),
+    QCOMPARE(ProxmoxImage(schematic, u"v1.13.9"_s).fileName(),
         u"talos-v1.13.9-88d1f7a5c4f1-nocloud-amd64.qcow2"_s);
-    QCOMPARE(installerImage(CastleBuilder().castle(), usualKind().platform, u"v1.13.9"_s),
+    QCOMPARE(installerImage(CastleBuilder().castle(), Machine(), u"v1.13.9"_s),
         u"factory.talos.dev/nocloud-installer/%1:v1.13.9"_s.arg(id));
     static const QRegularExpression accepted(u"^[A-Za-z0-9._+=-]+$"_s);
-    QVERIFY(accepted.match(imageFileName(schematic, u"v1.14.0 rc/1"_s)).hasMatch());
-    QVERIFY(isImageFileName(imageFileName(schematic, u"v1.14.0 rc/1"_s)));
+    QVERIFY(accepted.match(ProxmoxImage(schematic, u"v1.14.0 rc/1"_s).fileName()).hasMatch());
+    QVERIFY(isImageFileName(ProxmoxImage(schematic, u"v1.14.0 rc/1"_s).fileName()));
     QVERIFY(!isImageFileName(u"talos-v1.13.9-nocloud-amd64.qcow2"_s));
-    QVERIFY(!isImageFileName(u"my-"_s + imageFileName(schematic, u"v1.13.9"_s)));
+    QVERIFY(!isImageFileName(u"my-"_s + ProxmoxImage(schematic, u"v1.13.9"_s).fileName()));
 }
 
 QTEST_GUILESS_MAIN(TestSchematic)

@@ -146,7 +146,8 @@ private Q_SLOTS:
                 }
             }
         }
-        QCOMPARE(lost, QStringList());
+        // The size is the value in `data_disks`, as in the short form.
+        QCOMPARE(lost, {u"groups.*.dataDisks.*.size"_s});
     }
 
     void awkwardTextsStayText()

@@ -49,7 +49,7 @@ void TestHalfImages::nobodyStartsFromAHalf()
 {
     QFETCH(QString, host);
     const Castle castle = stageCastle(1, 0, {host});
-    const QString file = imageFileName(proxmoxSchematic(castle), castle.versions.talos);
+    const QString file = proxmoxImage(castle).fileName();
     const QTemporaryDir folder;
     LabBench bench;
     addHost(bench, u"pve2"_s);

@@ -54,7 +54,8 @@ void TestImageCache::init()
     const lab::Volume image = m_storage->volumes.value(u"import/guest.qcow2"_s);
     for (const QString &version : {u"v1.13.9"_s, u"v1.12.0"_s}) {
         m_storage->volumes.insert(
-            u"import/"_s + imageFileName(proxmoxSchematic(m_cluster->castle), version), image);
+            u"import/"_s + ProxmoxImage(proxmoxSchematic(m_cluster->castle), version).fileName(),
+            image);
     }
 }
 

@@ -99,8 +99,7 @@ private:
     void withhold() { m_bench->world.access.withhold(u"/nodes"_s, u"Sys.AccessNetwork"_s); }
     [[nodiscard]] QString fileName() const
     {
-        return imageFileName(
-            proxmoxSchematic(m_cluster->castle), m_cluster->castle.versions.talos, m_step.image);
+        return proxmoxImage(m_cluster->castle, m_step.image).fileName();
     }
     /// Name of the image that lies there; empty when there is none, or half of one.
     [[nodiscard]] QString imageThere() const
@@ -222,10 +221,11 @@ void TestImageSteps::somebodyElsesDownloadIsWaitedFor()
     QCOMPARE(
         m_factory.handle({"POST", "/schematics", {}, {}, canonicalText(schematic)}).status, 201);
     const QByteArray url = QUrl::toPercentEncoding(
-        u"https://factory.test"_s + imagePath(schematicId(schematic), version));
+        u"https://factory.test"_s + ProxmoxImage(schematic, version).factoryPath());
     const auto begun = m_bench->call("POST",
         "/nodes/pve1/storage/local/download-url",
-        "content=import&filename=" + imageFileName(schematic, version).toLatin1() + "&url=" + url);
+        "content=import&filename=" + ProxmoxImage(schematic, version).fileName().toLatin1()
+            + "&url=" + url);
     QCOMPARE(begun.status, 200);
     QVERIFY(run().has_value());
     QCOMPARE(m_sent.size(), 0);

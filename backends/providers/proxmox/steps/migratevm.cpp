@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/proxmox/steps/facts.h"
+#include "backends/providers/proxmox/steps/proxmoxtasks.h"
+#include "backends/providers/proxmox/steps/stepvm.h"
+#include "backends/providers/proxmox/steps/vmsteps.h"
+#include "backends/providers/proxmox/vmplaces.h"
+#include "model/base/text.h"
+#include "model/providers/proxmox/machinedevices.h"
+
+namespace castello::proxmox {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr auto kMigrationPoll = 5s;
+constexpr auto kLatestBegin = 2min; ///< the HA manager acts within a few rounds of ten seconds
+
+/// Whether the VM arrives on its host. The answer is no once it has stayed unlocked elsewhere for a
+/// while.
+Async<bool> arrives(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
+{
+    for (auto idle = 0s; idle < kLatestBegin; idle += kMigrationPoll) {
+        const auto place
+            = (co_await findVmPlace(cluster, vmidOf(step), stop)).value_or(std::nullopt);
+        if (place && place->isOnItsWay) {
+            idle = 0s;
+        } else if (place && place->host == step.wanted->host) {
+            co_return true;
+        }
+        context->report(Text::tr("VM %1 to arrive on another host").arg(step.vm));
+        CASTELLO_CO_CHECK(cluster->clock->sleepFor(kMigrationPoll, stop));
+    }
+    co_return false;
+}
+
+Async<void> requestMigration(
+    ProxmoxPointer cluster, StepOrder step, ObservedVm vm, StepNotes *context, std::stop_token stop)
+{
+    const QString target = step.wanted->host.host;
+    // A VM that must be off, and that somebody has started again, is refused by Proxmox.
+    const bool isLive = vm.isRunning && obstacleToLiveMigration(vm).isEmpty();
+    const auto begun
+        = co_await cluster->client->migrateVm(vm.host, vmidOf(step), target, isLive, stop);
+    Result<TaskOutcome> outcome;
+    if (begun) {
+        outcome = co_await followTask(cluster, step, kTaskFact, *begun, context, stop);
+    } else if (begun.error().code != ErrorCode::UnknownOutcome) {
+        outcome = std::unexpected(begun.error());
+    }
+    if (!outcome) {
+        // The request of a run that was killed may have locked the VM just before ours.
+        const auto place
+            = (co_await findVmPlace(cluster, vmidOf(step), stop)).value_or(std::nullopt);
+        if (!place || (!place->isOnItsWay && place->host != step.wanted->host)) {
+            co_return std::unexpected(outcome.error());
+        }
+    }
+    CASTELLO_CO_TRY(hasArrived, arrives(cluster, step, context, stop));
+    if (!hasArrived) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("VM %1 did not arrive on %2; see its tasks and HA rules in Proxmox, and "
+                     "migrate again")
+                .arg(step.vm, target));
+    }
+    co_return {};
+}
+
+} // namespace
+
+Async<QString> migrateVm(
+    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
+{
+    if (!step.wanted) {
+        co_return failure(ErrorCode::NotFound,
+            Text::tr("%1 is not in the castle any more; plan again").arg(step.subject));
+    }
+    CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
+    CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
+    const HostRef target = step.wanted->host;
+    if (vm.host != target) {
+        const auto migrated = co_await requestMigration(cluster, step, vm, context, stop);
+        if (!migrated) {
+            if (!vm.isRunning) {
+                context->warn(Text::tr(
+                    "%1 is still off. A deploy without the migration starts it where it is")
+                        .arg(step.subject));
+            }
+            co_return std::unexpected(migrated.error());
+        }
+    }
+    cluster->foundOn.insert(vmidOf(step), target);
+    co_return Text::tr("is VM %1 on %2").arg(step.vm, target.toString());
+}
+
+} // namespace castello::proxmox
