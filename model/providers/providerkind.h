@@ -72,6 +72,9 @@ struct ProviderKind
         = [](const Group &, int) { return QString(); };
     /// Its files and variables in an OpenTofu project; null = there is no such project.
     void (*addToTofu)(const TofuInput &, TofuProject &) = nullptr;
+    /// The size of a machine's disks that are not on the storage which HostCapacity describes.
+    Mebibytes (*spaceElsewhere)(const Castle &, const Machine &)
+        = [](const Castle &, const Machine &) { return Mebibytes(); };
     /// Of a cloud, to which any castle can be taken: porting.h. Null = groups name its hosts.
     const Porting *porting = nullptr;
     /// What people call a host there; null = as the castle does.

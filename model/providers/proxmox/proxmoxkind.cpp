@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/providers/proxmox/failures.h"
 #include "model/providers/proxmox/freevmids.h"
+#include "model/providers/proxmox/machinedisks.h"
 #include "model/providers/proxmox/newprovider.h"
 #include "model/providers/proxmox/proxmoxkeys.h"
 #include "model/providers/proxmox/proxmoxplanner.h"
@@ -51,6 +52,16 @@ QString preferredVmid(const Group &group, int ordinal)
     return range.isSet() ? QString::number(range.first + ordinal - 1) : QString();
 }
 
+Mebibytes spaceOnOtherStorages(const Castle &castle, const Machine &machine)
+{
+    const ProxmoxSettings provider = proxmoxOf(castle.providers.value(machine.host.provider));
+    Mebibytes sum;
+    for (const auto &[storage, size] : spaceByStorage(provider, {machine}).asKeyValueRange()) {
+        sum.count += storage == provider.diskStorage ? 0 : size.count;
+    }
+    return sum;
+}
+
 } // namespace
 
 const ProviderKind *ProxmoxSettings::kind()
@@ -72,6 +83,7 @@ const ProviderKind *ProxmoxSettings::kind()
         .fitGroup = fitVmids,
         .preferredId = preferredVmid,
         .addToTofu = addProxmoxToTofu,
+        .spaceElsewhere = spaceOnOtherStorages,
     };
     return &proxmox;
 }

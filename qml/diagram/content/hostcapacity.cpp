@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/edit/itempath.h"
+#include "model/providers/providerkind.h"
 
 #include <algorithm>
 
@@ -30,9 +31,8 @@ struct HostShares
 qint64 diskOf(const Machine &machine)
 {
     qint64 size = machine.systemDisk.count;
-    for (const auto &[name, disk] : machine.dataDisks.asKeyValueRange()) {
-        // The capacity is that of the provider's storage.
-        size += machine.diskOptions.value(name).storage.isEmpty() ? disk.count : 0;
+    for (const Mebibytes &disk : machine.dataDisks) {
+        size += disk.count;
     }
     return size;
 }
@@ -46,28 +46,32 @@ qint64 diskOf(const ObservedVm &vm)
     return size;
 }
 
-void addMachine(HostShares &shares, const Machine &machine, const ObservedVm *vm)
+void addMachine(
+    HostShares &shares, const Castle &castle, const Machine &machine, const ObservedVm *vm)
 {
+    const qint64 elsewhere = kindAt(castle, machine.host).spaceElsewhere(castle, machine).count;
     if (vm == nullptr) {
         shares.cores.planned += machine.cores;
         shares.memory.planned += machine.memory.count;
-        shares.disk.planned += diskOf(machine);
+        shares.disk.planned += diskOf(machine) - elsewhere;
         return;
     }
     if (vm->isRunning) {
         shares.cores.ours += vm->cores;
         shares.memory.ours += vm->memory.count;
     }
-    shares.disk.ours += machine.diskOptions.isEmpty() ? diskOf(*vm) : diskOf(machine);
+    shares.disk.ours += elsewhere == 0 ? diskOf(*vm) : diskOf(machine) - elsewhere;
 }
 
-HostShares sharesOf(
-    const LiveState &live, const HostRef &host, const QList<const Machine *> &machines)
+HostShares sharesOf(const Castle &castle,
+    const LiveState &live,
+    const HostRef &host,
+    const QList<const Machine *> &machines)
 {
     HostShares shares;
     for (const Machine *machine : machines) {
         const ObservedVm *vm = live.vmOf(machine->id);
-        addMachine(shares, *machine, vm != nullptr && vm->host == host ? vm : nullptr);
+        addMachine(shares, castle, *machine, vm != nullptr && vm->host == host ? vm : nullptr);
     }
     const auto &world = live.world();
     // Of a host that is away no VM is seen, and all would count twice.
@@ -133,10 +137,12 @@ QString roundedSize(qint64 mebibytes)
 
 } // namespace
 
-QList<Capacity> capacityOf(
-    const LiveState &live, const HostRef &host, const QList<const Machine *> &machines)
+QList<Capacity> capacityOf(const Castle &castle,
+    const LiveState &live,
+    const HostRef &host,
+    const QList<const Machine *> &machines)
 {
-    const HostShares shares = sharesOf(live, host, machines);
+    const HostShares shares = sharesOf(castle, live, host, machines);
     const auto number = [](qint64 cores) { return QLocale().toString(cores); };
     return {
         capacity(Text::tr("cores", "capacity of a host"), shares.cores, number),

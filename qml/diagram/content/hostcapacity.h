@@ -9,7 +9,9 @@ namespace castello {
 
 /// Cores, memory and disk: used by others, by us, and planned on top. Of a host that nothing is
 /// known of, only what the castle asks for.
-[[nodiscard]] QList<Capacity> capacityOf(
-    const LiveState &live, const HostRef &host, const QList<const Machine *> &machines);
+[[nodiscard]] QList<Capacity> capacityOf(const Castle &castle,
+    const LiveState &live,
+    const HostRef &host,
+    const QList<const Machine *> &machines);
 
 } // namespace castello

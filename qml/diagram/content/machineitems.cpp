@@ -187,7 +187,7 @@ private:
         item.detail
             = machines.isEmpty() ? Text::tr("No machines") : hardwareText(sum.cores, sum.memory);
         if (!kind.porting) {
-            item.capacity = capacityOf(live, host, machines);
+            item.capacity = capacityOf(m_there, live, host, machines);
         } else if (const QString subnet = kind.porting->topology(m_there).subnets.value(host.host);
             !subnet.isEmpty()) {
             item.detail = m_input.unlessHidden(Text::tr("subnet %1").arg(subnet), item.detail);

@@ -95,6 +95,7 @@ private Q_SLOTS:
     void machinesThatLeaveAreStillDrawn();
     void capacityWithoutAWorld();
     void capacityOfAHost();
+    void capacityCountsOnlyTheProvidersStorage();
     void problemsMarkTheirItems();
     void nothingOverlaps_data();
     void nothingOverlaps();
@@ -284,6 +285,19 @@ void TestSceneBuilder::capacityOfAHost()
     QCOMPARE(capacity.at(1).text, u"48 of 32 GiB"_s);
     QVERIFY(capacity.at(1).isExceeded); // 12 + 8 + 28 of 32 GiB
     QVERIFY(capacity.at(1).others + capacity.at(1).ours + capacity.at(1).planned <= 1.0);
+}
+
+void TestSceneBuilder::capacityCountsOnlyTheProvidersStorage()
+{
+    Picture picture;
+    for (Group &group : picture.castle.groups) {
+        group.proxmox.storage = u"nvme"_s;
+    }
+    Group &workers = picture.castle.groups[1];
+    workers.dataDisks[u"data"_s] = Mebibytes::fromGibibytes(7);
+    workers.diskOptions[u"data"_s].storage
+        = proxmoxOf(picture.castle.providers.first()).diskStorage;
+    QCOMPARE(picture.scene().find(hostPath(kPve))->capacity.at(2).text, u"21 GiB"_s);
 }
 
 void TestSceneBuilder::problemsMarkTheirItems()

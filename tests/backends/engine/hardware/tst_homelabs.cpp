@@ -100,14 +100,11 @@ private Q_SLOTS:
     {
         LivingStage stage(*homeLab({}).castle());
         stage.castle.cluster.proxy = u"http://proxy.shed.test:3128"_s;
-        bool hadProxy = false;
-        stage.arrived = [&](const QString &) {
-            const auto *controller = stage.cluster().objects.find(
-                {u"apps/v1"_s, u"Deployment"_s, u"flux-system"_s, u"source-controller"_s});
-            hadProxy = hadProxy || QJsonDocument(*controller).toJson().contains("HTTPS_PROXY");
-        };
+        QCOMPARE(subjectsOf(planOf(stage), StepKind::InstallFlux).size(), 1);
         QCOMPARE(deployCompletely(stage), QString());
-        QVERIFY(hadProxy);
+        const auto *controller = stage.cluster().objects.find(
+            {u"apps/v1"_s, u"Deployment"_s, u"flux-system"_s, u"source-controller"_s});
+        QVERIFY(QJsonDocument(*controller).toJson().contains("HTTPS_PROXY"));
     }
 };
 
