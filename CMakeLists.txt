@@ -58,8 +58,16 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # GCC collects its garbage from 128 MiB on, which most units here exceed. This is 768 MiB.
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=786432>)
 endif()
-# Ten times as fast as the usual linker.
-check_linker_flag(CXX "-fuse-ld=mold" CASTELLO_HAS_MOLD)
+if(WIN32)
+    enable_language(RC)
+    # A folder's unit has more sections than a plain object file can hold.
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wa,-mbig-obj>)
+    # The parsers' limits on nesting assume the 8 MiB stack of Linux.
+    add_link_options(-Wl,--stack,8388608)
+elseif(LINUX)
+    # Ten times as fast as the usual linker.
+    check_linker_flag(CXX "-fuse-ld=mold" CASTELLO_HAS_MOLD)
+endif()
 if(CASTELLO_HAS_MOLD)
     add_link_options(-fuse-ld=mold)
 endif()

@@ -80,10 +80,14 @@ add_dependencies(castello castello-lab)
 
 # On Windows a program has a console or has none: castello is the command line, this one is for the Start menu.
 if(WIN32)
-    enable_language(RC)
-    castello_add_executable(castello-window WIN32 main.cpp ${CMAKE_SOURCE_DIR}/resources/desktop/castello.rc)
+    castello_add_executable(castello-window WIN32 main.cpp)
+    add_dependencies(castello castello-window)
     target_link_libraries(castello-window PRIVATE castello_app castello_window)
+    foreach(program castello castello-window castello-lab)
+        target_sources(${program} PRIVATE ${CMAKE_SOURCE_DIR}/resources/desktop/castello.rc)
+    endforeach()
+else()
+    add_subdirectory(manual)
 endif()
 
-add_subdirectory(manual)
 add_subdirectory(packaging)

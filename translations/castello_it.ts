@@ -3722,10 +3722,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Salva il log</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>%1 non si può scrivere: %2</translation>
-    </message>
-    <message>
         <source>The log was not saved</source>
         <translation>Il log non è stato salvato</translation>
     </message>
@@ -4846,10 +4842,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Save as</source>
         <translation>Salva con nome</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>%1 non si può scrivere: %2</translation>
     </message>
     <message>
         <source>Who has these keys can take the cluster over; nothing protects them outside of this window. The encrypted files that the generate command writes are safe to keep.</source>
@@ -18018,6 +18010,26 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Other images are still missing; run the command without a file to list them.</source>
         <translation>Mancano ancora altre immagini; esegui il comando senza file per elencarle.</translation>
+    </message>
+    <message>
+        <source>%1 was not changed, because another program has it open. Close that program, or wait for the virus scanner or sync client, and try again</source>
+        <translation>%1 non è stato modificato perché è aperto in un altro programma. Chiudi quel programma, oppure attendi l’antivirus o il client di sincronizzazione, e riprova</translation>
+    </message>
+    <message>
+        <source>Windows Credential Manager failed. It needs a desktop session, and an entry can hold about 18 KB. To use a passphrase file instead, choose it in the window&apos;s Settings or pass --keys file:PATH</source>
+        <translation>Errore di Gestione credenziali di Windows. Richiede una sessione desktop e una voce può contenere circa 18 KB. Per usare invece un file con passphrase, sceglilo nelle Impostazioni della finestra o passa --keys file:PERCORSO</translation>
+    </message>
+    <message>
+        <source>The macOS keychain cannot be used. Unlock the login keychain in Keychain Access. To use a passphrase file instead, choose it in the window&apos;s Settings or pass --keys file:PATH</source>
+        <translation>Impossibile usare il portachiavi di macOS. Sblocca il portachiavi login in Accesso Portachiavi. Per usare invece un file con passphrase, sceglilo nelle Impostazioni della finestra o passa --keys file:PERCORSO</translation>
+    </message>
+    <message>
+        <source>OpenTofu can use the simulated lab only on Linux. On this system, programs written in Go ignore SSL_CERT_FILE and reject the lab&apos;s certificate.</source>
+        <translation>OpenTofu può usare il laboratorio simulato solo su Linux. Su questo sistema i programmi scritti in Go ignorano SSL_CERT_FILE e rifiutano il certificato del laboratorio.</translation>
+    </message>
+    <message>
+        <source>Press Enter to close this window.</source>
+        <translation>Premi Invio per chiudere questa finestra.</translation>
     </message>
 </context>
 <context>

@@ -41,8 +41,8 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: {name: castello-linux, path: build/packages, if-no-files-found: error}
 
-  # These two zip even where a test failed, so that a person can try the program. Besides the tests above, they
-  # cannot run tests/app, acceptance, released, conformance and fuzz, which need Linux.
+  # These two run the default tier. They package even if a test failed, so that a person can try the program.
+  # The packages of a tag are signed if the secrets are set; see docs/installing.md.
   macos:
     runs-on: macos-15
     timeout-minutes: 180
@@ -50,7 +50,13 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - run: app/packaging/macos.sh test
-      - run: app/packaging/macos.sh zip
+      - run: app/packaging/macos.sh package
+        env:
+          APPLE_APP_PASSWORD: ${{ github.ref_type == 'tag' && secrets.APPLE_APP_PASSWORD || '' }}
+          APPLE_ID: ${{ github.ref_type == 'tag' && secrets.APPLE_ID || '' }}
+          APPLE_TEAM_ID: ${{ github.ref_type == 'tag' && secrets.APPLE_TEAM_ID || '' }}
+          MACOS_CERTIFICATE: ${{ github.ref_type == 'tag' && secrets.MACOS_CERTIFICATE || '' }}
+          MACOS_CERTIFICATE_PASSWORD: ${{ github.ref_type == 'tag' && secrets.MACOS_CERTIFICATE_PASSWORD || '' }}
         if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
@@ -63,15 +69,31 @@ jobs:
       run:
         shell: msys2 {0}
     steps:
-      - run: git config --global core.autocrlf false # tests compare files byte for byte
-        shell: pwsh
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - uses: msys2/setup-msys2@v2
         with: {msystem: UCRT64, update: true}
       - run: app/packaging/windows.sh test
-      - run: app/packaging/windows.sh zip
+      - run: app/packaging/windows.sh package
+        env:
+          WINDOWS_CERTIFICATE: ${{ github.ref_type == 'tag' && secrets.WINDOWS_CERTIFICATE || '' }}
+          WINDOWS_CERTIFICATE_PASSWORD: ${{ github.ref_type == 'tag' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
         if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
         with: {name: castello-windows, path: build/packages, if-no-files-found: error}
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [linux, macos, windows]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with: {pattern: castello-*, merge-multiple: true}
+      - run: sha256sum castello* >SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes castello* SHA256SUMS
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}

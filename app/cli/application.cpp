@@ -180,7 +180,11 @@ int runApplication(int argc, char **argv)
     QTimer::singleShot(0, application.get(), [&] {
         runCommand(commands().value(arguments->command), *arguments, &console, interrupt.token());
     });
-    return QCoreApplication::exec();
+    const int code = QCoreApplication::exec();
+    if (code != 0) {
+        keepOwnConsoleOpen();
+    }
+    return code;
 }
 
 } // namespace castello::cli

@@ -4,12 +4,12 @@
 
 #include "model/base/text.h"
 #include "model/plan/planjson.h"
+#include "model/system/files.h"
 
 #include <QCryptographicHash>
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 
 namespace castello::cli {
 
@@ -38,14 +38,13 @@ Result<void> savePlan(const QString &path,
 {
     const QJsonObject saved {{u"for"_s, purposeOf(document, arguments)},
         {u"plan"_s, QJsonDocument::fromJson(planToJson(plan)).object()}};
-    QSaveFile file(path);
-    if (file.open(QIODevice::WriteOnly) && file.write(QJsonDocument(saved).toJson()) >= 0
-        && file.commit()) {
-        return {};
+    if (const auto written = replaceFile(path, QJsonDocument(saved).toJson()); !written) {
+        return writeFailure(written.error(),
+            ErrorCode::InvalidInput,
+            Text::tr("the plan cannot be written to %1 (%2); choose another place")
+                .arg(path, written.error().detail));
     }
-    return failure(ErrorCode::InvalidInput,
-        Text::tr("the plan cannot be written to %1 (%2); choose another place")
-            .arg(path, file.errorString()));
+    return {};
 }
 
 Result<Plan> readSavedPlan(

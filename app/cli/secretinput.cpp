@@ -4,6 +4,7 @@
 
 #include "app/cli/interrupt.h"
 #include "app/cli/terminal.h"
+#include "model/system/environment.h"
 
 #include <QCoreApplication>
 
@@ -17,15 +18,15 @@ Result<Secret> readSecretLine(const QString &prompt)
     constexpr qsizetype kLongest = 16384;
     line.reserve(kLongest); // never grown, so that no copy is left behind
     const TypingCanEnd typingCanEnd;
-    const HiddenInput input;
+    HiddenInput input;
     if (input.isTerminal()) {
         std::fputs((prompt + QStringLiteral(" ")).toUtf8().constData(), stderr);
         std::fflush(stderr);
     }
     const auto goesOn
         = [&line] { return line.startsWith("-----BEGIN") && !line.contains("-----END"); };
-    for (int c = std::getchar(); c != EOF && (c != '\n' || goesOn()) && line.size() < kLongest;
-        c = std::getchar()) {
+    for (int c = input.readByte(); c != EOF && (c != '\n' || goesOn()) && line.size() < kLongest;
+        c = input.readByte()) {
         line.append(char(c));
     }
     if (line.endsWith('\r')) {
@@ -48,7 +49,7 @@ Async<Secret> askCode(QString user, QString server, std::stop_token)
 Result<Secret> readPassphrase(PassphraseKeyStore::Purpose purpose)
 {
     if (qEnvironmentVariableIsSet("CASTELLO_PASSPHRASE")) {
-        Secret passphrase(qgetenv("CASTELLO_PASSPHRASE"));
+        Secret passphrase(environmentBytes("CASTELLO_PASSPHRASE"));
         qunsetenv("CASTELLO_PASSPHRASE"); // children need not know it
         return passphrase;
     }

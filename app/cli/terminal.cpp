@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/terminal.h"
 
+#include "model/base/text.h"
+
 #include <cstdio>
 #include <optional>
 
@@ -81,7 +83,6 @@ QSize terminalSize()
 RawTerminal::RawTerminal(bool takesKeys)
 {
     _setmode(_fileno(stdin), _O_BINARY);
-    _setmode(_fileno(stdout), _O_BINARY);
     const HANDLE input = GetStdHandle(STD_INPUT_HANDLE);
     const HANDLE output = GetStdHandle(STD_OUTPUT_HANDLE);
     DWORD inputMode = 0;
@@ -96,12 +97,48 @@ RawTerminal::RawTerminal(bool takesKeys)
     }
 }
 
+// Older consoles give getchar() a zero for each character beyond ASCII.
+int HiddenInput::readByte()
+{
+    if (!m_isTerminal) {
+        return std::getchar();
+    }
+    QString character;
+    while (m_pending.isEmpty()) {
+        char16_t unit = 0;
+        DWORD count = 0;
+        if (!ReadConsoleW(GetStdHandle(STD_INPUT_HANDLE), &unit, 1, &count, nullptr)
+            || count == 0) {
+            return EOF;
+        }
+        if (unit != u'\r') {
+            character += QChar(unit);
+        }
+        if (!QChar::isHighSurrogate(unit)) {
+            m_pending = character.toUtf8();
+        }
+    }
+    const auto byte = uchar(m_pending.front());
+    m_pending.removeFirst();
+    return byte;
+}
+
+void keepOwnConsoleOpen()
+{
+    if (qEnvironmentVariableIsSet("CASTELLO_OWN_CONSOLE") && isInteractive()) {
+        std::fputs(qUtf8Printable(Text::tr("Press Enter to close this window.")), stderr);
+        (void)HiddenInput().readByte();
+    }
+}
+
 Utf8Terminal::Utf8Terminal()
     : m_inputCodePage(GetConsoleCP())
     , m_outputCodePage(GetConsoleOutputCP())
 {
     SetConsoleCP(CP_UTF8);
     SetConsoleOutputCP(CP_UTF8);
+    _setmode(_fileno(stdout), _O_BINARY);
+    _setmode(_fileno(stderr), _O_BINARY);
 }
 
 Utf8Terminal::~Utf8Terminal()
@@ -133,6 +170,13 @@ RawTerminal::RawTerminal(bool takesKeys)
         m_restore = [before] { tcsetattr(STDIN_FILENO, TCSANOW, &before); };
     }
 }
+
+int HiddenInput::readByte()
+{
+    return std::getchar();
+}
+
+void keepOwnConsoleOpen() { }
 
 Utf8Terminal::Utf8Terminal() = default;
 Utf8Terminal::~Utf8Terminal() = default;

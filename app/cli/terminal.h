@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QByteArray>
 #include <QSize>
 #include <QtGlobal>
 
@@ -38,13 +39,22 @@ public:
     ~HiddenInput();
     Q_DISABLE_COPY_MOVE(HiddenInput)
     [[nodiscard]] bool isTerminal() const { return m_isTerminal; }
+    /// The next byte of the input in UTF-8, or EOF.
+    [[nodiscard]] int readByte();
 
 private:
     bool m_isTerminal = false;
     bool m_didEcho = false;
+#ifdef Q_OS_WIN
+    QByteArray m_pending; ///< the unread bytes of one character
+#endif
 };
 
-/// While it lives, the console of Windows reads and writes UTF-8; elsewhere it does nothing.
+/// On Windows, waits for Enter if the window opened this console, which closes with the program.
+void keepOwnConsoleOpen();
+
+/// While it exists, the console of Windows reads and writes UTF-8. Lines of output end in LF, as on
+/// other platforms.
 class Utf8Terminal
 {
 public:

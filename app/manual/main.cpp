@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/manual/manual.h"
+#include "model/system/files.h"
 
 #include <QCoreApplication>
 #include <QFile>
-#include <QSaveFile>
 
 #include <cstdio>
 
@@ -28,12 +28,10 @@ int main(int argc, char **argv)
         .replace(u"@MARKDOWN_COMMANDS@"_s, markdownCommands())
         .replace(u"@MARKDOWN_OPTIONS@"_s, markdownOptions())
         .replace(u"@COMPLETION_ROWS@"_s, completionRows());
-    QSaveFile output(QCoreApplication::arguments().value(2));
-    if (!output.open(QIODevice::WriteOnly) || output.write(text.toUtf8()) < 0 || !output.commit()) {
-        std::fprintf(stderr,
-            "%s: %s\n",
-            qUtf8Printable(output.fileName()),
-            qUtf8Printable(output.errorString()));
+    if (const auto written
+        = castello::replaceFile(QCoreApplication::arguments().value(2), text.toUtf8());
+        !written) {
+        std::fprintf(stderr, "%s\n", qUtf8Printable(written.error().toString()));
         return 1;
     }
     return 0;

@@ -23,5 +23,5 @@ build_and_test() {
     from_source danielaparker/jsoncons v1.3.2 -DJSONCONS_BUILD_TESTS=OFF
     cmake --preset release -DCASTELLO_WERROR=OFF -DCMAKE_CXX_FLAGS_RELWITHDEBINFO='-O2 -DNDEBUG' -DCMAKE_PREFIX_PATH="$libraries"
     cmake --build --preset release -- -k 0 # the programs, even where a test does not compile
-    ctest --preset release --parallel 3
+    ctest --preset release --parallel 3 -LE '^full$'
 }

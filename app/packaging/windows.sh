@@ -2,39 +2,44 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 #
-# windows.sh test | zip: in the UCRT64 shell of MSYS2. Nobody has run this yet.
+# windows.sh test | package: in the UCRT64 shell of MSYS2. Nobody has run this yet.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 source app/packaging/fromsource.sh
 
 case ${1:-} in
 test)
-    pacman -S --needed --noconfirm git zip \
-        mingw-w64-ucrt-x86_64-{ccache,cmake,gcc,grpc,libgit2,libyaml,ninja,openssl,pkgconf,protobuf,python-yaml,yaml-cpp} \
+    # This libgit2 uses the certificate store of Windows. The one with OpenSSL would trust no server outside of MSYS2.
+    pacman -S --needed --noconfirm git unzip \
+        mingw-w64-ucrt-x86_64-{ccache,cmake,gcc,grpc,libgit2-winhttp,libyaml,ninja,nsis,openssl,pkgconf,protobuf,python-yaml,yaml-cpp} \
         mingw-w64-ucrt-x86_64-{qt6-{base,declarative,svg,tools},qtkeychain-qt6,syntax-highlighting}
-    export CXXFLAGS=-Wa,-mbig-obj # a folder's unit has more sections than a plain object file takes
     build_and_test
     ;;
-zip)
-    name=castello-$(build/release/bin/castello --version | tr -d '\r')-windows-x86_64
-    bin=build/$name/bin
-    rm -rf "build/$name"
-    cmake --install build/release --prefix "build/$name" --strip
-    PATH=$PATH:/ucrt64/share/qt6/bin windeployqt6 --qmldir qml --no-translations "$bin/castello.exe"
-    install -D -t "$bin/tls" /ucrt64/share/qt6/plugins/tls/qopensslbackend.dll
-    cp /ucrt64/bin/lib{ssl,crypto}-3*.dll "$bin"
-    printf '[Paths]\nPrefix=.\nPlugins=.\nQmlImports=qml\n' >"$bin/qt.conf"
-    # windeployqt brings Qt's own libraries only.
-    find "$bin" \( -name '*.exe' -o -name '*.dll' \) -exec ldd {} \; | awk '$3 ~ "^/ucrt64/" {print $3}' | sort -u | xargs -r cp -t "$bin"
-    cp -r /ucrt64/share/licenses "build/$name/share/doc/castello/third-party"
+package)
+    signing=()
+    if [ -n "${WINDOWS_CERTIFICATE:-}" ]; then
+        # The key goes from the environment into the user's certificate store, and is removed at the end.
+        # shellcheck disable=SC2016 # for PowerShell
+        thumbprint=$(powershell -NoProfile -Command '$ErrorActionPreference = "Stop"
+            $bytes = [Convert]::FromBase64String($env:WINDOWS_CERTIFICATE)
+            $certificate = [Security.Cryptography.X509Certificates.X509Certificate2]::new($bytes, $env:WINDOWS_CERTIFICATE_PASSWORD, "PersistKeySet")
+            $store = Get-Item Cert:\CurrentUser\My; $store.Open("ReadWrite"); $store.Add($certificate); $certificate.Thumbprint' | tr -d '\r')
+        trap 'powershell -NoProfile -Command "Remove-Item -DeleteKey -Path Cert:\\CurrentUser\\My\\$thumbprint"' EXIT
+        kits=("/c/Program Files (x86)/Windows Kits/10/bin"/10.*/x64)
+        PATH=$PATH:${kits[-1]}
+        signing=(--sign "signtool sign -sha1 $thumbprint -fd SHA256 -td SHA256 -tr http://timestamp.digicert.com")
+    fi
+    python -B app/packaging/windowspackage.py build/release build/packages --libraries /ucrt64/bin --qt /ucrt64/share/qt6 \
+        --system /c/Windows/System32 --licences /ucrt64/share/licenses "${signing[@]}"
+    rm -rf build/unpacked
+    unzip -q build/packages/*.zip -d build/unpacked
     (
+        cd build/unpacked/*/bin
         export PATH=/c/Windows/System32 # as on a computer without MSYS2
-        "$bin/castello" --self-test
-        "$bin/castello" rehearse
-        "$bin/castello" lab stop
+        ./castello --self-test
+        ./castello rehearse
+        ./castello lab stop
     )
-    mkdir -p build/packages
-    (cd build && zip -qr "packages/$name.zip" "$name")
     ;;
-*) echo "usage: $0 test | zip" >&2; exit 1 ;;
+*) echo "usage: $0 test | package" >&2; exit 1 ;;
 esac

@@ -44,6 +44,7 @@ target_sources(castello_window PRIVATE
     files/recoverydialog.cpp
     files/savedcastle.cpp
     lifetimenotice.cpp
+    macdefaults.cpp
     mainwindow.cpp
     menus.cpp
     panellayout.cpp

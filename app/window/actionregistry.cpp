@@ -3,6 +3,9 @@
 #include "app/window/actionregistry.h"
 
 #include "app/widgets/focus.h"
+#include "app/window/macdefaults.h"
+
+#include <QOperatingSystemVersion>
 
 #include <algorithm>
 
@@ -46,11 +49,15 @@ QAction *ActionRegistry::add(const QString &id, const QString &text, const QKeyS
 QAction *ActionRegistry::add(const QString &id, QAction *action, const QKeySequence &shortcut)
 {
     action->setObjectName(id);
-    if (!shortcut.isEmpty()) {
-        action->setShortcut(shortcut);
+    action->setMenuRole(macMenuRole(id));
+    constexpr bool kIsMac
+        = QOperatingSystemVersion::currentType() == QOperatingSystemVersion::MacOS;
+    const QKeySequence keys = kIsMac ? macShortcut(id, shortcut) : shortcut;
+    if (!keys.isEmpty()) {
+        action->setShortcut(keys);
     }
     m_actions.append(action);
-    m_defaults.insert(action, shortcut);
+    m_defaults.insert(action, keys);
     connect(action, &QAction::triggered, this, [this, action] { // before the command's own part
         finishTyping();
         m_recent.removeOne(action);

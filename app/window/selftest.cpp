@@ -22,7 +22,6 @@
 #include <QQmlEngine>
 #include <QQuickItem>
 #include <QQuickWidget>
-#include <QStandardPaths>
 #include <QTemporaryDir>
 
 #include <cstdio>
@@ -158,12 +157,8 @@ void showDialogs(MainWindow *window, const QString &folder)
 int runSelfTest(int &argc, char **argv)
 {
     const QTemporaryDir home;
-    for (const char *folder : {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_CACHE_HOME"}) {
-        qputenv(folder, home.path().toLocal8Bit());
-    }
-#if defined(Q_OS_MACOS) || defined(Q_OS_WIN) // which do not look at those
-    QStandardPaths::setTestModeEnabled(true);
-#endif
+    qputenv("CASTELLO_HOME", home.path().toLocal8Bit());
+    qputenv("XDG_CACHE_HOME", home.path().toLocal8Bit()); // for the caches of Qt
     if (!wantsWindow({})) {
         qputenv("QT_QPA_PLATFORM", "offscreen");
         qputenv("QT_QUICK_BACKEND", "software");

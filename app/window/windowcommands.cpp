@@ -139,6 +139,9 @@ void MainWindow::addWindowCommands()
             m_settings.setShowsMenuBar(!m_settings.showsMenuBar());
             followPage();
         });
+#ifdef Q_OS_MACOS
+    bar->setVisible(false); // the system always shows it
+#endif
     bar->setCheckable(true);
     bar->setChecked(m_settings.showsMenuBar());
     add(u"view.fullScreen"_s,

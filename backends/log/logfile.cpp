@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/log/logfile.h"
 
+#include "model/system/files.h"
 #include "model/validate/clearsecrets.h"
 
 #include <QCoreApplication>
@@ -74,8 +75,7 @@ void appendLine(const QString &path, const QString &line)
 {
     rotateIfFull(path);
     QFile file(path);
-    const auto open
-        = [&file] { return file.open(QIODevice::Append, QFile::ReadOwner | QFile::WriteOwner); };
+    const auto open = [&file] { return openPrivate(file, QIODevice::Append).has_value(); };
     if (open() || (QDir().mkpath(QFileInfo(path).path()) && open())) {
         file.write(line.toUtf8());
     }

@@ -93,7 +93,7 @@ Async<FoundLogin> findReservedLogin(std::shared_ptr<KeyStore> keys, QString entr
                     keys->description(),
                     login.servers.join(u", "_s),
                     *server,
-                    shellWord(entry)));
+                    localShellWord(entry)));
     }
     co_return FoundLogin {login.credentials, login.servers.isEmpty() && !keys->isReadOnly()};
 }

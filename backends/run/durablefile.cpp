@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/run/durablefile.h"
 
+#include "model/system/files.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 
-#ifdef Q_OS_WIN
-#include <io.h>
-#include <windows.h>
-#else
+#ifndef Q_OS_WIN
 #include <fcntl.h>
 #include <unistd.h>
 #endif
@@ -17,17 +16,6 @@
 namespace castello {
 
 namespace {
-
-bool flushToDisk(int handle)
-{
-#if defined(Q_OS_WIN)
-    return FlushFileBuffers(reinterpret_cast<HANDLE>(_get_osfhandle(handle))) != 0;
-#elif defined(Q_OS_DARWIN)
-    return ::fcntl(handle, F_FULLFSYNC) == 0;
-#else
-    return ::fdatasync(handle) == 0;
-#endif
-}
 
 // A new file's name is on the disk only when its folder is.
 void flushFolder([[maybe_unused]] const QString &folder)
@@ -51,9 +39,9 @@ Result<void> DurableFile::open(const QString &path)
     if (!QDir().mkpath(folder)) {
         return cannotWrite(QStringLiteral("mkdir"));
     }
-    if (!m_file.open(QIODevice::ReadWrite | QIODevice::Unbuffered)
-        || !m_file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)) {
-        return cannotWrite(m_file.errorString());
+    if (const auto opened = openPrivate(m_file, QIODevice::ReadWrite | QIODevice::Unbuffered);
+        !opened) {
+        return cannotWrite(opened.error().detail);
     }
     const QByteArray content = m_file.readAll();
     const qsizetype whole = content.lastIndexOf('\n') + 1;
@@ -73,7 +61,7 @@ Result<void> DurableFile::append(const QByteArray &line)
 {
     const qint64 before = m_file.pos();
     const QByteArray whole = line + '\n';
-    if (m_file.write(whole) == whole.size() && flushToDisk(m_file.handle())) {
+    if (m_file.write(whole) == whole.size() && flushToDisk(m_file)) {
         return {};
     }
     const QString reason = m_file.errorString();
@@ -88,8 +76,10 @@ Result<void> DurableFile::moveTo(const QString &path)
     const QString from = m_file.fileName();
     m_file.close();
     const QString folder = QFileInfo(path).path();
-    if (!QDir().mkpath(folder) || !QFile::rename(from, path)) {
-        return cannotWrite(QStringLiteral("rename"));
+    QDir().mkpath(folder);
+    if (const auto renamed = renameFile(from, path); !renamed) {
+        return renamed.error().code == ErrorCode::Conflict ? renamed
+                                                           : cannotWrite(renamed.error().detail);
     }
     flushFolder(folder);
     flushFolder(QFileInfo(from).path());

@@ -3,10 +3,10 @@
 #include "backends/secrets/encryptedfile.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QFileInfo>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -20,24 +20,24 @@ std::unexpected<Error> notReadable(const QFile &file)
         file.errorString());
 }
 
-std::unexpected<Error> notWritable(const QString &path, const QFileDevice &file)
+std::unexpected<Error> notWritable(const QString &path, const Error &error)
 {
     const QFileInfo existing(path);
     if (existing.exists() && !existing.isWritable()) {
         return failure(ErrorCode::PermissionDenied,
             Text::tr("the file %1 is read-only; make it writable and try again").arg(path));
     }
-    if (file.error() == QFileDevice::OpenError || file.error() == QFileDevice::PermissionsError) {
+    if (error.code == ErrorCode::PermissionDenied) {
         return failure(ErrorCode::PermissionDenied,
             Text::tr("the file %1 cannot be written; check who owns its folder and the permissions")
                 .arg(path),
-            file.errorString());
+            error.detail);
     }
-    return failure(ErrorCode::Unexpected,
+    return writeFailure(error,
+        ErrorCode::Unexpected,
         Text::tr(
             "the file %1 could not be written whole and was left as it was; make room on the disk")
-            .arg(path),
-        file.errorString());
+            .arg(path));
 }
 
 } // namespace
@@ -66,11 +66,8 @@ Result<void> writeEncryptedFile(const QString &path, const QByteArray &content)
             Text::tr("the folder %1 cannot be made; check the permissions of the one above")
                 .arg(folder));
     }
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly)
-        || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        || file.write(content) != content.size() || !file.commit()) {
-        return notWritable(path, file);
+    if (const auto written = replaceFile(path, content, Readers::Owner); !written) {
+        return notWritable(path, written.error());
     }
     return {};
 }

@@ -86,7 +86,7 @@ QString SuggestedCommand::toString() const
 {
     QString line = u"castello"_s;
     for (const QString &word : words()) {
-        line += u' ' + shellWord(word);
+        line += u' ' + localShellWord(word);
     }
     return line;
 }

@@ -11,4 +11,12 @@ namespace castello {
 /// are; others come in single quotes. Line breaks become blanks.
 [[nodiscard]] QString shellWord(QString text);
 
+/// The same for PowerShell and cmd.exe. They share no way to quote `$`, `%`, a backtick or
+/// typographic quotes. Such a word is correct in PowerShell, and remains one harmless argument in
+/// cmd.exe.
+[[nodiscard]] QString windowsShellWord(QString text);
+
+/// For a command that the user runs on this computer, not on a server.
+[[nodiscard]] QString localShellWord(const QString &text);
+
 } // namespace castello

@@ -5,6 +5,7 @@
 #include "model/base/text.h"
 #include "model/castle/castlereader.h"
 #include "model/document/patchfiles.h"
+#include "model/system/files.h"
 #include "model/validate/clearsecrets.h"
 #include "model/validate/typographicquotes.h"
 #include "model/validate/validate.h"
@@ -14,7 +15,6 @@
 
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -230,7 +230,7 @@ Result<void> CastleDocument::apply(const DocumentEdit &edit)
 
 Result<void> CastleDocument::save(const QString &path)
 {
-    // QSaveFile renames over whatever is there, be it a device.
+    // Saving renames over whatever is there, be it a device.
     if (const QFileInfo target(path); target.exists() && !target.isFile()) {
         return notAFile(path);
     }
@@ -242,20 +242,19 @@ Result<void> CastleDocument::save(const QString &path)
                 Text::tr("“%1” was changed by another program; open it again").arg(path));
         }
     }
-    QSaveFile file(path);
+
     if (const QFileInfo folder(QFileInfo(path).absolutePath()); !folder.isDir()) {
         return failure(ErrorCode::NotFound,
             Text::tr("There is no folder “%1”; make it, or save elsewhere").arg(folder.filePath()));
     }
-    if (!file.open(QIODevice::WriteOnly)) {
-        return failure(ErrorCode::PermissionDenied,
-            Text::tr("“%1” cannot be written; check the permissions of its folder").arg(path),
-            file.errorString());
-    }
-    if (file.write(m_text) != m_text.size() || !file.commit()) {
-        return failure(ErrorCode::Unexpected,
-            Text::tr("“%1” was not saved and is as it was; check the space on its disk").arg(path),
-            file.errorString());
+    if (const auto written = replaceFile(path, m_text); !written) {
+        const ErrorCode code = written.error().code;
+        return writeFailure(written.error(),
+            code,
+            code == ErrorCode::PermissionDenied
+                ? Text::tr("“%1” cannot be written; check the permissions of its folder").arg(path)
+                : Text::tr("“%1” was not saved and is as it was; check the space on its disk")
+                      .arg(path));
     }
     m_fileName = path;
     m_savedText = m_text;

@@ -7,12 +7,26 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Removes the root from the parts of a path and returns it: nothing, a drive, `//server` on
+/// Windows, or `:` for a resource.
+QString takeRoot(QStringList &parts)
+{
+#ifdef Q_OS_WIN
+    if (parts.size() > 2 && parts[0].isEmpty() && parts[1].isEmpty()) {
+        parts.remove(0, 2);
+        return u"//"_s + parts.takeFirst().toLower();
+    }
+#endif
+    return parts.takeFirst().toUpper(); // c: is C:
+}
 
 /// Empty for a loop of links.
 QString realPathOf(const QString &path)
@@ -21,9 +35,13 @@ QString realPathOf(const QString &path)
     const auto absolute = [](const QString &base, const QString &name) {
         return QDir::isAbsolutePath(name) ? name : base + u'/' + name;
     };
+#ifdef Q_OS_WIN // resolves `..` before links, and has a current folder on each drive
+    QStringList rest = QFileInfo(path.isEmpty() ? u"."_s : path).absoluteFilePath().split(u'/');
+#else
     // Not cleaned first: `link/..` is the parent of the link's target.
-    QStringList rest = absolute(QDir::currentPath(), QDir::fromNativeSeparators(path)).split(u'/');
-    QString resolved = rest.takeFirst(); // empty, a drive, or `:` for a resource
+    QStringList rest = absolute(QDir::currentPath(), path).split(u'/');
+#endif
+    QString resolved = takeRoot(rest);
     for (int links = 0; !rest.isEmpty();) {
         const QString name = rest.takeFirst();
         const QFileInfo next(resolved + u'/' + name);
@@ -39,7 +57,7 @@ QString realPathOf(const QString &path)
         } else {
             const QString target = next.isJunction() ? next.junctionTarget() : next.readSymLink();
             rest = absolute(resolved, QDir::fromNativeSeparators(target)).split(u'/') + rest;
-            resolved = rest.takeFirst();
+            resolved = takeRoot(rest);
         }
     }
     return resolved + u'/';
@@ -49,10 +67,13 @@ QString realPathOf(const QString &path)
 
 bool isInside(const QString &folder, const QString &path)
 {
+    // Windows also finds .git with dots or spaces at the end, as a stream, and by its short name.
+    static const QRegularExpression gitFolder(
+        uR"(/(\.git|git~1)[. ]*[/:])"_s, QRegularExpression::CaseInsensitiveOption);
     const QString top = realPathOf(folder);
     const QString real = realPathOf(path);
     return !top.isEmpty() && real.startsWith(top)
-        && !real.sliced(top.size() - 1).contains(u"/.git/", Qt::CaseInsensitive);
+        && !real.sliced(top.size() - 1).contains(gitFolder);
 }
 
 Result<void> requireInside(const QString &folder, const QString &path)

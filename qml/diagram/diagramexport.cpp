@@ -3,6 +3,7 @@
 #include "qml/diagram/diagramexport.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 #include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/diagram/drawing/drawscene.h"
 #include "qml/diagram/drawing/paintersurface.h"
@@ -13,7 +14,6 @@
 #include <QFileInfo>
 #include <QPainter>
 #include <QPdfWriter>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -122,14 +122,14 @@ Result<void> writeDiagram(const Diagram &diagram, const QString &file)
         return std::unexpected(format.error());
     }
     const QByteArray content = encodedDiagram(diagram, *format);
-    QSaveFile target(file);
-    if (content.isEmpty() || !target.open(QIODevice::WriteOnly) || target.write(content) < 0
-        || !target.commit()) {
-        return failure(ErrorCode::PermissionDenied,
+    const auto written
+        = content.isEmpty() ? failure(ErrorCode::Unexpected, {}) : replaceFile(file, content);
+    if (!written) {
+        return writeFailure(written.error(),
+            ErrorCode::PermissionDenied,
             Text::tr(
                 "the diagram cannot be written to %1; check that its folder exists and is writable")
-                .arg(file),
-            target.errorString());
+                .arg(file));
     }
     return {};
 }

@@ -36,6 +36,12 @@ const Palette &Theme::palette() const
 void Theme::setScheme(Scheme scheme)
 {
     m_scheme = scheme;
+#if defined(Q_OS_MACOS) || defined(Q_OS_WIN) // for the title bar and the system's dialogs
+    QGuiApplication::styleHints()->setColorScheme(scheme == Scheme::System
+            ? Qt::ColorScheme::Unknown
+            : scheme == Scheme::Dark ? Qt::ColorScheme::Dark
+                                     : Qt::ColorScheme::Light);
+#endif
     follow();
 }
 

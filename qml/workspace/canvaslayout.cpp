@@ -3,12 +3,12 @@
 #include "qml/workspace/canvaslayout.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -150,12 +150,10 @@ Result<void> writeLayout(const QString &path, const CanvasLayout &layout)
         QFile::remove(path);
         return {};
     }
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(layoutToJson(layout)) < 0
-        || !file.commit()) {
-        return failure(ErrorCode::PermissionDenied,
-            Text::tr("%1 cannot be written; the castle itself was saved").arg(path),
-            file.errorString());
+    if (const auto written = replaceFile(path, layoutToJson(layout)); !written) {
+        return writeFailure(written.error(),
+            ErrorCode::PermissionDenied,
+            Text::tr("%1 cannot be written; the castle itself was saved").arg(path));
     }
     return {};
 }

@@ -97,7 +97,7 @@ class FullDisk(unittest.TestCase):
         started = bench.run("status", castle, *on_lab())
         self.assertEqual(started.code, 0, started)
         # The lab keeps its own folder; only the castle's journal meets the full disk.
-        journals = state / "castello" / "lab" / "castles" / "tazlab" / "journal"
+        journals = state / "lab" / "castles" / "tazlab" / "journal"
         journals.mkdir(parents=True, exist_ok=True)
         with tempfile.NamedTemporaryFile("w", suffix=".sh") as script:
             script.write('mount -t tmpfs -o size=4k none "$1" && head -c 4096 /dev/zero > "$1/filler"; shift; exec "$@"\n')

@@ -98,7 +98,7 @@ class FieldCases(SampleCase):
 
     def test_19_an_existing_repository_serves_two_clusters(self):
         folder = self.case("19")
-        remote = self.bench.folder / "state/castello/lab/git/git.home.arpa/me/old.git"
+        remote = self.bench.folder / "state/lab/git/git.home.arpa/me/old.git"
         for arguments in (["init", "--bare", "-b", "main", remote], ["init", "-b", "main"], ["add", "."],
                           ["-c", "user.name=a", "-c", "user.email=a@a.test", "commit", "-m", "first"], ["push", remote, "main"]):
             self.ok(self.bench.run_raw(["git", *arguments], cwd=folder / "repository"))

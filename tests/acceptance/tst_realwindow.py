@@ -14,11 +14,11 @@ class RealWindow(unittest.TestCase):
     def setUpClass(cls):
         cls.bench = Workbench()
         config = cls.bench.folder / "config"
-        (config / "castello").mkdir(parents=True)
+        config.mkdir(parents=True)
         # Not the first start: it begins at the welcome page. The lab goes as fast as for a person: a
         # renderer in software takes much of the machine, and at 60 times life the time-outs of the
         # steps would be too short for what is left.
-        (config / "castello" / "window.ini").write_text("[General]\ngeometry=@ByteArray()\n")
+        (config / "window.ini").write_text("[General]\ngeometry=@ByteArray()\n")
         cls.bench.environment["XDG_CONFIG_HOME"] = str(config)
         cls.screen = Screen(cls.bench)
 

@@ -26,10 +26,10 @@ exit $code
 def main() -> int:
     with tempfile.TemporaryDirectory() as home:
         environment = dict(os.environ, QT_LINUX_ACCESSIBILITY_ALWAYS_ON="1", LANGUAGE="en",
-                           XDG_CONFIG_HOME=home, XDG_STATE_HOME=home, XDG_RUNTIME_DIR=home)
+                           XDG_CONFIG_HOME=home, CASTELLO_HOME=home, XDG_RUNTIME_DIR=home)
         environment["QT_QPA_PLATFORM"] = "xcb"
-        pathlib.Path(home, "castello").mkdir()
-        pathlib.Path(home, "castello", "window.ini").write_text("[General]\nmenuBar=true\n")
+        pathlib.Path(home, "config").mkdir()
+        pathlib.Path(home, "config", "window.ini").write_text("[General]\nmenuBar=true\n")
         # Without -noreset the server starts anew when its last client leaves, which is first the
         # bus launcher, and throws out whoever is just then connecting: the window.
         return subprocess.run(["xvfb-run", "-a", "-s", "-screen 0 1440x900x24 -noreset",

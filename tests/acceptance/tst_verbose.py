@@ -43,7 +43,7 @@ class Verbose(SampleCase):
         self.verbose("destroy", "--yes", "--provider", "lab/cloud", "--speed", SPEED)
         self.verbose("report", "--yes", *on_lab())
 
-        log = "".join(path.read_text() for path in (self.bench.folder / "state/castello").glob("castello.log*"))
+        log = "".join(path.read_text() for path in (self.bench.folder / "state").glob("castello.log*"))
         with tarfile.open(self.bench.folder / "tazlab-report.tar.gz") as archive:
             report = {name: archive.extractfile(name).read().decode() for name in archive.getnames()}
         for line in (r"proxmox: POST \S+/qemu -> 200 \(\d+ ms\)", r"talos: Bootstrap \S+ -> Ok", r"kubernetes: GET \S+/nodes -> 200",
@@ -62,7 +62,7 @@ class Verbose(SampleCase):
         castle = self.bench.sample("quiet.castle.yaml")
         self.ok(self.bench.run("set", castle, "metadata.name", "quiet"))
         self.assertNotIn("proxmox: GET", self.bench.run("plan", castle, *on_lab()).err)
-        self.assertIn(" quiet proxmox: GET", (self.bench.folder / "state/castello/castello.log").read_text())
+        self.assertIn(" quiet proxmox: GET", (self.bench.folder / "state/castello.log").read_text())
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the real castello executable against a lab of its own, in a temporary home."""
 
+import hashlib
 import json
 import os
 import pathlib
@@ -10,15 +11,17 @@ import shutil
 import socket
 import ssl
 import subprocess
+import sys
 import tempfile
 import unittest
 import urllib.parse
 import urllib.request
 
-SOURCE = pathlib.Path(os.environ["CASTELLO_SOURCE_DIR"])
-CASTELLO = pathlib.Path(os.environ["CASTELLO_BINARY_DIR"]) / "bin" / "castello"
+SOURCE = pathlib.Path(os.environ["CASTELLO_SOURCE_DIR"]).absolute()
+CASTELLO = pathlib.Path(os.environ["CASTELLO_BINARY_DIR"]).absolute() / "bin" / "castello"
 SAMPLE = SOURCE / "resources" / "samples" / "tazlab.castle.yaml"
 SPEED = os.environ.get("CASTELLO_TEST_SPEED", "60")
+IS_WINDOWS = sys.platform == "win32"
 
 
 class Outcome:
@@ -46,10 +49,12 @@ class Workbench:
             "HOME": str(self.folder),
             "PATH": os.environ["PATH"],
             "LANG": "C.UTF-8",
-            "XDG_STATE_HOME": str(self.folder / "state"),
-            "XDG_CACHE_HOME": str(self.folder / "cache"),
+            "CASTELLO_HOME": str(self.folder),
             "XDG_RUNTIME_DIR": str(self.folder),
         }
+        if IS_WINDOWS:
+            self.environment |= dict.fromkeys(("APPDATA", "TEMP", "USERPROFILE"), str(self.folder))
+            self.environment["SYSTEMROOT"] = os.environ["SYSTEMROOT"]
         # Programs built with a sanitizer write what they find there: nobody sees how the lab ends.
         for name in ("ASAN_OPTIONS", "TSAN_OPTIONS", "UBSAN_OPTIONS"):
             own = f"log_path={self.folder / 'finding'}"
@@ -76,12 +81,20 @@ class Workbench:
     def lab(self, *arguments):
         return self.run("lab", *arguments)
 
-    def control(self, **request):
-        """Asks the running lab something that no command offers: backends/lab/shell/labshell.cpp."""
+    def open_control_socket(self):
+        """The name of the pipe on Windows follows backends/lab/client/labpaths.cpp."""
+        if IS_WINDOWS:
+            digest = hashlib.sha256((self.folder / "state/lab").as_posix().encode()).hexdigest()
+            return open(rf"\\.\pipe\castello-lab-{digest[:16]}.sock", "r+b", buffering=0)
         with socket.socket(socket.AF_UNIX) as control:
             control.connect(str(next(self.folder.rglob("*.sock"))))
-            control.sendall(json.dumps(request).encode() + b"\n")
-            answer = json.loads(control.makefile().readline())
+            return control.makefile("rwb", buffering=0)
+
+    def control(self, **request):
+        """Asks the running lab something that no command offers: backends/lab/shell/labshell.cpp."""
+        with self.open_control_socket() as control:
+            control.write(json.dumps(request).encode() + b"\n")
+            answer = json.loads(control.readline())
         assert "error" not in answer, answer
         return answer
 
@@ -104,7 +117,7 @@ class Workbench:
 
     def keep_flux_release(self):
         """So that `generate` outside of the lab does not ask the internet for it."""
-        kept = self.folder / "cache/castello/flux/v2.9.4.yaml"
+        kept = self.folder / "cache/flux/v2.9.4.yaml"
         kept.parent.mkdir(parents=True, exist_ok=True)
         kept.write_text("# Flux Version: v2.9.4\n")
 
@@ -119,10 +132,10 @@ class Workbench:
         assert not findings, "\n".join(findings)
 
     def lab_process(self):
-        """Becomes readable when the running lab has ended; None when none runs."""
+        """Becomes readable when the running lab has ended; None when none runs, or outside Linux."""
         try:
-            lock = (self.folder / "state" / "castello" / "lab" / "lab.lock").read_text()
-            return os.pidfd_open(int(lock.split()[0]))
+            lock = (self.folder / "state" / "lab" / "lab.lock").read_text()
+            return os.pidfd_open(int(lock.split()[0])) if sys.platform == "linux" else None
         except (FileNotFoundError, ProcessLookupError):
             return None
 

@@ -27,8 +27,7 @@ QJsonObject probe(const QString &castle, int idleSeconds)
     const QTemporaryDir state;
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"XDG_STATE_HOME"_s, state.path());
-    environment.insert(u"XDG_CONFIG_HOME"_s, state.path());
+    environment.insert(u"CASTELLO_HOME"_s, state.path());
     const auto now = std::chrono::steady_clock::now().time_since_epoch();
     environment.insert(
         u"CASTELLO_PROBE_START"_s, QString::number(now / std::chrono::nanoseconds(1)));

@@ -31,7 +31,7 @@ function(castello_add_fuzzer name)
         target_link_libraries(tests_fuzz PRIVATE ${ARG_LIBRARY})
         set_property(TARGET tests_fuzz APPEND PROPERTY CASTELLO_CLASSES "CASTELLO_TEST_CLASS(${name})")
         castello_add_test_command(${name} FULL DEPENDS tests_fuzz PROPERTIES LABELS fuzz
-            COMMAND $<TARGET_FILE:tests_fuzz> ${name} ${ARG_INPUTS} 1 ${ARG_SEEDS})
+            COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:tests_fuzz> ${name} ${ARG_INPUTS} 1 ${ARG_SEEDS})
     endif()
 endfunction()
 

@@ -126,9 +126,12 @@ int fuzz(FuzzTarget target, int argc, char **argv)
     for (int i = 3; i < argc; ++i) {
         addSeeds(QString::fromLocal8Bit(argv[i]), seeds);
     }
-    for (const int signal : {SIGABRT, SIGSEGV, SIGFPE, SIGILL, SIGBUS}) {
+    for (const int signal : {SIGABRT, SIGSEGV, SIGFPE, SIGILL}) {
         std::signal(signal, keepInput);
     }
+#ifdef SIGBUS
+    std::signal(SIGBUS, keepInput);
+#endif
     QElapsedTimer time;
     time.start();
     qint64 inputs = 0;

@@ -5,10 +5,16 @@
 # `./dev check`: format, licences, spelling, linters, translations and layering.
 
 # Those that Debian lacks, in the versions of tests/gates/requirements.txt.
-python_linters() {
+install_python_tools() {
     local folder=$cache_dir/linters pins=tests/gates/requirements.txt
     cmp -s $pins "$folder/requirements.txt" ||
-        { python3 -m venv --clear "$folder" && "$folder/bin/pip" install -q -r $pins && cp $pins "$folder"; } || return 1
+        { python3 -m venv --clear "$folder" && "$folder/bin/pip" install -q -r $pins && cp $pins "$folder"; }
+}
+
+cross_syntax() { "$cache_dir/linters/bin/python" -B tests/gates/crosssyntax.py --jobs "$jobs" --cache "$cache_dir/crosssyntax" "$@"; }
+
+python_linters() {
+    local folder=$cache_dir/linters
     git ls-files '*.py' | xargs "$folder/bin/ruff" check --no-cache &&
         git ls-files '*.py' ':!tests/conformance/*/*' | xargs "$folder/bin/mypy" --cache-dir build/mypy
 }
@@ -47,10 +53,11 @@ check_sources() {
     # shellcheck disable=SC2016 # for that shell
     check_one "no file was emptied by accident" sh -c '! git ls-files | while read -r file; do [ -s "$file" ] || echo "$file is empty"; done | grep .'
     check_one "licences (reuse lint)" reuse lint -q
-    check_one "spelling (codespell)" sh -c "git ls-files ':!LICENSE*' ':!translations/*_it.ts' ':!tests/data' ':!tests/fuzz/corpus' ':!resources/castle.schema.json' ':!*/go.sum' | xargs codespell --ignore-words-list=stroy,rovider,countin,crate,nd,ser,hda,te,fo,inout,atleast,atmost,positionof,conditionsof,caf,nam,vas,chec,macchine"
+    check_one "spelling (codespell)" sh -c "git ls-files ':!LICENSE*' ':!translations/*_it.*' ':!tests/data' ':!tests/fuzz/corpus' ':!resources/castle.schema.json' ':!*/go.sum' | xargs codespell --ignore-words-list=stroy,rovider,countin,crate,nd,ser,hda,te,fo,inout,atleast,atmost,positionof,conditionsof,caf,nam,vas,chec,macchine,sectionin"
     check_one "format (clang-format)" sh -c "git ls-files '*.h' '*.cpp' | xargs clang-format --dry-run -Werror"
     check_one "shell scripts (shellcheck)" sh -c "git ls-files dev .ci/run '*.sh' '*.bash' | xargs shellcheck -x -e SC1091"
     check_one "Python (ruff, mypy)" python_linters
+    check_one "the macOS bundle check finds Homebrew" python3 -B tests/packaging/tst_macbundle.py
     check_one "workflows (actionlint)" lint_workflows
     check_one "translations are complete" translations_here
 }
@@ -68,6 +75,7 @@ check_here() {
     mkdir -p build
     failed_checks=$source_dir/build/failed-checks
     : >"$failed_checks"
+    check_one "Python tools are installed" install_python_tools
     check_sources &
     trap wait EXIT
     check_build

@@ -8,6 +8,7 @@
 #include "tests/support/files.h"
 #include "tests/support/panels.h"
 #include "tests/support/places.h"
+#include "tests/support/platform.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -43,11 +44,9 @@ QString released(const QString &name)
 
 void TestReleasedWindow::initTestCase()
 {
-    qputenv("XDG_CONFIG_HOME", m_home.filePath(u"config"_s).toLocal8Bit());
-    qputenv("XDG_STATE_HOME", m_home.filePath(u"state"_s).toLocal8Bit());
-    QVERIFY(QDir(m_home.path()).mkpath(u"config/castello"_s));
-    QVERIFY(
-        QFile::copy(released(u"window.ini"_s), m_home.filePath(u"config/castello/window.ini"_s)));
+    test::useCastelloHome(m_home.path());
+    QVERIFY(QDir(m_home.path()).mkpath(u"config"_s));
+    QVERIFY(QFile::copy(released(u"window.ini"_s), m_home.filePath(u"config/window.ini"_s)));
 }
 
 void TestReleasedWindow::settingsAreKept()

@@ -2,6 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # The functions that declare tests. tests/README.md explains programs, tiers and shards.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+if(CMAKE_CROSSCOMPILING) # under Wine, where the root folder is the drive Z:
+    set(test_drive Z:)
+    set(test_python ${CMAKE_CROSSCOMPILING_EMULATOR} $ENV{CASTELLO_WINDOWS_PREFIX}/../conda/python.exe)
+else()
+    set(test_python python3)
+endif()
 
 add_custom_target(default_tier DEPENDS castello) # builds what `./dev test` runs
 
@@ -27,14 +33,11 @@ endfunction()
 function(castello_add_test path)
     cmake_parse_arguments(ARG "FULL" "SHARDS;SWEEP" "LINK;SOURCES;PROPERTIES" ${ARGN})
     cmake_path(GET path FILENAME name)
-    if(name IN_LIST left_out)
-        return()
-    endif()
     # moc gets no include paths: a test class needs none, and reading Qt's headers would take most of moc's time.
     set(source ${CMAKE_CURRENT_SOURCE_DIR}/${path}.cpp)
     set(moc ${CMAKE_BINARY_DIR}/tests/${test_program}/${name}.moc)
-    add_custom_command(OUTPUT ${moc} DEPENDS ${source} Qt6::moc VERBATIM COMMAND_EXPAND_LISTS
-        COMMAND Qt6::moc -i $<$<BOOL:${UNIX}>:-DQ_OS_UNIX> $<$<BOOL:${LINUX}>:-DQ_OS_LINUX> ${source} -o ${moc})
+    add_custom_command(OUTPUT ${moc} DEPENDS ${source} Qt6::moc VERBATIM
+        COMMAND Qt6::moc -i ${source} -o ${moc})
     add_custom_target(${name}_moc DEPENDS ${moc})
     add_dependencies(${test_program} ${name}_moc)
     target_sources(${test_program} PRIVATE ${source} ${ARG_SOURCES})
@@ -48,14 +51,14 @@ function(castello_add_test path)
         set(tier FULL)
     endif()
     castello_add_test_command(${name} ${tier} SHARDS ${ARG_SHARDS} SWEEP ${ARG_SWEEP} PROPERTIES ${ARG_PROPERTIES}
-        DEPENDS ${test_program} COMMAND $<TARGET_FILE:${test_program}> ${name})
+        DEPENDS ${test_program} COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:${test_program}> ${name})
 endfunction()
 
 # castello_add_python_test(talos/tst_talosctl): a unittest module that uses tests/acceptance/workbench.py.
 # It also takes the options of castello_add_test_command.
 function(castello_add_python_test path)
     cmake_path(GET path FILENAME name)
-    castello_add_test_command(${name} ${ARGN} DEPENDS castello COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${path}.py --verbose)
+    castello_add_test_command(${name} ${ARGN} DEPENDS castello COMMAND ${test_python} -X utf8 -B ${CMAKE_CURRENT_SOURCE_DIR}/${path}.py --verbose)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT
         CASTELLO_SOURCE_DIR=${CMAKE_SOURCE_DIR} CASTELLO_BINARY_DIR=${CMAKE_BINARY_DIR} PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/acceptance)
 endfunction()

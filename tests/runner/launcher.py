@@ -34,7 +34,7 @@ COVERAGE_CHECK = "somethingHappened"
 
 def repeat_command(preset: str, name: str, output: str) -> str:
     """The command that runs the first failed function and row again, with the same seeds."""
-    words = ["./dev", "test", *([] if preset == "dev" else [preset])]
+    words = ["./dev", *{"dev": ["test"], "windows": ["windows", "test"]}.get(preset, ["test", preset])]
     failure = re.search(FAIL_LINE, output, re.MULTILINE)
     if failure and failure[1] != COVERAGE_CHECK:
         words += [name.partition(".")[0], ":".join(filter(None, failure.groups()))]

@@ -6,7 +6,7 @@
 
 # [full] [PRESET] [NAME [ARGUMENTS..] | CTEST OPTIONS..]
 test_here() {
-    local preset=dev tier=default status=0
+    local preset=${default_preset:-dev} tier=default status=0
     while true; do
         case ${1:-} in
         dev | debug | asan | tsan | clang | coverage | release) preset=$1 ;;

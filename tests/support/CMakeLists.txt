@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 castello_add_library(castello_test_places)
-target_sources(castello_test_places PRIVATE places.cpp)
+target_sources(castello_test_places PRIVATE places.cpp platform.cpp)
 target_compile_definitions(castello_test_places PRIVATE
-    CASTELLO_SOURCE_DIR="${CMAKE_SOURCE_DIR}" CASTELLO_BINARY_DIR="${CMAKE_BINARY_DIR}")
+    CASTELLO_SOURCE_DIR="${test_drive}${CMAKE_SOURCE_DIR}" CASTELLO_BINARY_DIR="${test_drive}${CMAKE_BINARY_DIR}")
 target_link_libraries(castello_test_places PUBLIC Qt6::Core)
 
 castello_add_library(castello_test_http MOC)

@@ -2,11 +2,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/support/platform.h"
+
+#ifndef Q_OS_WIN
 #include <csignal>
 #include <sys/resource.h>
+#endif
+
+#define CASTELLO_REQUIRE_FILE_SIZE_LIMIT()                                                         \
+    CASTELLO_SKIP_ON_WINDOWS("Windows has no file size limit to simulate a full disk")
 
 namespace castello::test {
 
+#ifdef Q_OS_WIN
+struct FileSizeLimit
+{
+    explicit FileSizeLimit(quint64) { qFatal("Call CASTELLO_REQUIRE_FILE_SIZE_LIMIT() first."); }
+};
+#else
 /// While it lives, no file of this process can grow beyond so many bytes: a full disk for one test.
 class FileSizeLimit
 {
@@ -30,5 +43,6 @@ private:
     rlimit m_before {};
     void (*m_handler)(int);
 };
+#endif
 
 } // namespace castello::test

@@ -4,6 +4,7 @@
 
 #include "app/window/mainwindow.h"
 #include "tests/support/files.h"
+#include "tests/support/platform.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -17,8 +18,7 @@ struct WindowStage
 {
     WindowStage()
     {
-        qputenv("XDG_CONFIG_HOME", home.filePath(QStringLiteral("config")).toLocal8Bit());
-        qputenv("XDG_STATE_HOME", home.filePath(QStringLiteral("state")).toLocal8Bit());
+        useCastelloHome(home.path());
         window = std::make_unique<MainWindow>();
         window->show();
     }

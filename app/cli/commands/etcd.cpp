@@ -68,7 +68,7 @@ Async<int> snapshot(Arguments arguments, const Console *console, std::stop_token
     if (!arguments.target.isLab()) {
         console->print(
             Text::tr("An operator opens it by hand: age -d -i IDENTITY-FILE %1 > etcd.db")
-                .arg(shellWord(QDir::toNativeSeparators(kept.backup.path))));
+                .arg(localShellWord(QDir::toNativeSeparators(kept.backup.path))));
     }
     for (const QString &name : std::as_const(kept.deleted)) {
         console->print(Text::tr("Deleted, since there are newer ones: %1").arg(name));

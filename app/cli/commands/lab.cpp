@@ -111,7 +111,8 @@ Async<int> labStop(Arguments, const Console *console, std::stop_token stop)
     co_return 0;
 }
 
-Async<int> labExec(Arguments arguments, const Console *, std::stop_token stop)
+Async<int> labExec(
+    Arguments arguments, [[maybe_unused]] const Console *console, std::stop_token stop)
 {
     CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
     CASTELLO_CO_TRY(credentials, lab.credentials(stop));
@@ -132,6 +133,11 @@ Async<int> labExec(Arguments arguments, const Console *, std::stop_token stop)
         }
     }
     environment.insert(u"SSL_CERT_FILE"_s, authority);
+#ifndef Q_OS_LINUX
+    console->note(
+        Text::tr("OpenTofu can use the simulated lab only on Linux. On this system, programs "
+                 "written in Go ignore SSL_CERT_FILE and reject the lab's certificate."));
+#endif
     environment.insert(
         u"PROXMOX_VE_API_TOKEN"_s, QString::fromUtf8(credentials.tofuToken.reveal()));
     environment.insert(u"SOPS_AGE_KEY"_s, QString::fromUtf8(identity.value_or(Secret()).reveal()));

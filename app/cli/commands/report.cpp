@@ -5,9 +5,9 @@
 #include "backends/archive/targz.h"
 #include "backends/engine/report/bugreport.h"
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QFileInfo>
-#include <QSaveFile>
 
 namespace castello::cli {
 
@@ -50,11 +50,9 @@ Async<int> report(Arguments arguments, const Console *console, std::stop_token s
             co_return std::unexpected(consent.error());
         }
     }
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(tarGzOf(files)) < 0 || !file.commit()) {
-        co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 cannot be written").arg(path),
-            file.errorString());
+    if (const auto written = replaceFile(path, tarGzOf(files), Readers::Owner); !written) {
+        co_return writeFailure(
+            written.error(), ErrorCode::InvalidInput, Text::tr("%1 cannot be written").arg(path));
     }
     console->print(Text::tr("The report is %1.").arg(path));
     console->printJson({{u"report"_s, path}});

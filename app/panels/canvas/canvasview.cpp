@@ -12,6 +12,7 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QMenu>
+#include <QNativeGestureEvent>
 #include <QQmlComponent>
 #include <QQmlEngine>
 #include <QQuickItem>
@@ -114,6 +115,14 @@ void CanvasView::find()
 /// Widgets take Tab for themselves before the picture hears of it.
 bool CanvasView::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched == m_quick && event->type() == QEvent::NativeGesture) { // QML does not get these
+        const auto *gesture = static_cast<QNativeGestureEvent *>(event);
+        if (gesture->gestureType() == Qt::ZoomNativeGesture) {
+            m_viewModel.viewport()->zoomAbout(
+                m_quick->mapFromGlobal(gesture->globalPosition()), 1 + gesture->value());
+            return true;
+        }
+    }
     if (watched == m_quick && event->type() == QEvent::KeyPress) {
         const auto *press = static_cast<QKeyEvent *>(event);
         const bool isTab = press->key() == Qt::Key_Tab || press->key() == Qt::Key_Backtab;

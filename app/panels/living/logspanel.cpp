@@ -8,6 +8,7 @@
 #include "app/widgets/focus.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/workspace.h"
+#include "model/system/files.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -16,7 +17,6 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -230,15 +230,10 @@ void LogsPanel::askWhereToSave()
 
 void LogsPanel::save(const QString &path, const QString &text)
 {
-    QSaveFile file(path);
-    const bool isSaved = file.open(QIODevice::WriteOnly)
-        && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) // logs may hold secrets
-        && file.write(text.toUtf8() + '\n') >= 0 && file.commit();
-    if (!isSaved) {
-        QMessageBox *box = makeQuestion(this,
-            u"logNotSaved"_s,
-            tr("The log was not saved"),
-            tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
+    // Logs may hold secrets.
+    if (const auto written = replaceFile(path, text.toUtf8() + '\n', Readers::Owner); !written) {
+        QMessageBox *box = makeQuestion(
+            this, u"logNotSaved"_s, tr("The log was not saved"), written.error().toString());
         box->addButton(QMessageBox::Close);
         box->open();
     }

@@ -4,12 +4,12 @@
 #include "app/panels/preview/filepage.h"
 #include "app/panels/preview/previewpanel.h"
 #include "app/widgets/confirmation.h"
+#include "model/system/files.h"
 
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QPointer>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -114,11 +114,8 @@ void PreviewPanel::save()
         dialog->setAcceptMode(QFileDialog::AcceptSave);
         dialog->selectFile(m_page->file().section(u'/', -1));
         connect(dialog, &QFileDialog::fileSelected, this, [this, text](const QString &path) {
-            QSaveFile file(path);
-            if (!file.open(QIODevice::WriteOnly)
-                || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-                || file.write(text) < 0 || !file.commit()) {
-                m_page->setNote(tr("%1 cannot be written: %2").arg(path, file.errorString()));
+            if (const auto written = replaceFile(path, text, Readers::Owner); !written) {
+                m_page->setNote(written.error().toString());
             }
         });
         dialog->open();

@@ -13,6 +13,7 @@
 #include "model/document/realpath.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/providers/porting.h"
+#include "model/system/files.h"
 
 #include <QDialog>
 #include <QDir>
@@ -152,7 +153,7 @@ void ExportCommands::createReport()
             PathKind::NewFile,
             QDir::home().filePath(castle.name + u"-report.tar.gz"_s),
             [this, files](const QString &path) {
-                const auto written = writeForOwner(path, tarGzOf(files));
+                const auto written = replaceFile(path, tarGzOf(files), Readers::Owner);
                 written ? succeed(Text::tr("The report is %1.").arg(QDir::toNativeSeparators(path)))
                         : fail(written.error());
             });

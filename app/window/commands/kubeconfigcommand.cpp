@@ -61,7 +61,7 @@ void KubeconfigCommand::save(const QByteArray &kubeconfig, const QString &path)
     }
     tell(Message::Kind::Success,
         tr("Only you can read it. Try it: kubectl --kubeconfig %1 get nodes")
-            .arg(shellWord(QDir::toNativeSeparators(path))));
+            .arg(localShellWord(QDir::toNativeSeparators(path))));
 }
 
 void KubeconfigCommand::tell(Message::Kind kind, const QString &text)

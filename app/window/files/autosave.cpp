@@ -3,12 +3,12 @@
 #include "app/window/files/autosave.h"
 
 #include "backends/engine/core/folders.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 #include <QUuid>
 
 #include <algorithm>
@@ -107,12 +107,7 @@ void Autosave::putAside()
         m_lock->setStaleLockTime(0); // a process may live for months
         m_lock->tryLock();
     }
-    QSaveFile file(m_file);
-    if (file.open(QIODevice::WriteOnly)) {
-        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-        file.write(encoded(*m_session));
-        file.commit();
-    }
+    (void)replaceFile(m_file, encoded(*m_session), Readers::Owner); // the next edit tries again
 }
 
 void Autosave::forget()

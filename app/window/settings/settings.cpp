@@ -3,10 +3,10 @@
 #include "app/window/settings/settings.h"
 
 #include "app/run/enginejobs.h"
+#include "model/system/environment.h"
 
 #include <QFileInfo>
 #include <QMetaEnum>
-#include <QStandardPaths>
 
 #include <algorithm>
 
@@ -21,8 +21,7 @@ constexpr auto kProviders = "providers"_L1;
 
 QString settingsFile()
 {
-    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)
-        + u"/castello/window.ini"_s;
+    return userFolder(UserFolder::Config) + u"/window.ini"_s;
 }
 
 } // namespace

@@ -5,11 +5,11 @@
 #include "backends/secrets/sops/sops.h"
 #include "model/base/text.h"
 #include "model/document/realpath.h"
+#include "model/system/files.h"
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
 #include <QFileInfo>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -46,14 +46,7 @@ Result<void> writeWhole(const QString &path, const QByteArray &content)
             Text::tr("the folder %1 cannot be made; check its permissions and the free space")
                 .arg(QFileInfo(path).path()));
     }
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()
-        || !file.commit()) {
-        return failure(ErrorCode::Unexpected,
-            Text::tr("%1 cannot be written; check its permissions and the free space").arg(path),
-            file.errorString());
-    }
-    return {};
+    return replaceFile(path, content);
 }
 
 QString encryptedPath(const QString &path)

@@ -4,27 +4,18 @@
 
 #include "model/castle/machine.h"
 #include "model/providers/porting.h"
+#include "model/system/environment.h"
 
 #include <QCryptographicHash>
 #include <QDir>
-#include <QStandardPaths>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QString cacheFolder()
-{
-    return QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) + "/castello"_L1;
-}
-
-} // namespace
-
 QString stateFolder()
 {
-    return QStandardPaths::writableLocation(QStandardPaths::GenericStateLocation) + "/castello"_L1;
+    return userFolder(UserFolder::State);
 }
 
 QString logFile()
@@ -39,18 +30,18 @@ QString castleStateFolder(const QUuid &castle)
 
 QString imageFolder()
 {
-    return cacheFolder() + "/images"_L1;
+    return userFolder(UserFolder::Cache) + "/images"_L1;
 }
 
 QString fluxFolder()
 {
-    return cacheFolder() + "/flux"_L1;
+    return userFolder(UserFolder::Cache) + "/flux"_L1;
 }
 
 QString gitCopyFolder(const GitRepository &repository)
 {
     const QByteArray name = (repository.remote + u' ' + repository.branch).toUtf8();
-    return cacheFolder() + "/git/"_L1
+    return userFolder(UserFolder::Cache) + "/git/"_L1
         + QString::fromLatin1(
             QCryptographicHash::hash(name, QCryptographicHash::Sha256).toHex().first(16));
 }

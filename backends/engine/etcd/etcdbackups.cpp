@@ -6,12 +6,12 @@
 #include "model/base/text.h"
 #include "model/document/realpath.h"
 #include "model/providers/porting.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -34,21 +34,24 @@ QString descriptionOf(const QString &path)
     return path.chopped(kEncrypted.size()) + kDescription;
 }
 
-std::unexpected<Error> notWritable(const QString &folder, const QString &detail = {})
+std::unexpected<Error> notWritable(const QString &folder)
 {
     return failure(ErrorCode::PermissionDenied,
         Text::tr("etcd cannot be backed up into the folder %1; check who owns it, its permissions "
                  "and whether its disk is full or mounted read-only")
-            .arg(QDir::toNativeSeparators(folder)),
-        detail);
+            .arg(QDir::toNativeSeparators(folder)));
 }
 
-bool writeSmall(QSaveFile &file, const QByteArray &content)
+Result<void> writeSmall(const QString &path, const QByteArray &content)
 {
     // The folder may be a link to a larger disk, but no file in it may lead elsewhere.
-    return isInside(QFileInfo(file.fileName()).path(), file.fileName())
-        && file.open(QIODevice::WriteOnly) && file.write(content) == content.size()
-        && file.commit();
+    const QString folder = QFileInfo(path).path();
+    const auto written
+        = requireInside(folder, path).and_then([&] { return replaceFile(path, content); });
+    return written
+        ? written
+        : writeFailure(
+              written.error(), ErrorCode::PermissionDenied, notWritable(folder).error().message);
 }
 
 std::optional<EtcdBackup> readDescription(const QString &path)
@@ -87,12 +90,10 @@ Result<void> prepareEtcdBackupFolder(const Site &site)
     if (!QDir().mkpath(folder)) {
         return notWritable(folder);
     }
-    QSaveFile ignored(QDir(folder).filePath(u".gitignore"_s));
-    if (!QFileInfo::exists(ignored.fileName())
-        && !writeSmall(ignored, "# Long, many, and nothing that Git could compare.\n*\n"_ba)) {
-        return notWritable(folder, ignored.errorString());
-    }
-    return {};
+    const QString ignored = QDir(folder).filePath(u".gitignore"_s);
+    return QFileInfo::exists(ignored)
+        ? Result<void>()
+        : writeSmall(ignored, "# Long, many, and nothing that Git could compare.\n*\n"_ba);
 }
 
 QString newEtcdBackupPath(const Site &site, const QDateTime &takenAt)
@@ -119,11 +120,7 @@ Result<void> describeEtcdBackup(const EtcdBackup &backup)
     if (backup.run) {
         json[u"run"_s] = backup.run->toString(Qt::ISODate);
     }
-    QSaveFile file(descriptionOf(backup.path));
-    if (!writeSmall(file, QJsonDocument(json).toJson())) {
-        return notWritable(QFileInfo(backup.path).path(), file.errorString());
-    }
-    return {};
+    return writeSmall(descriptionOf(backup.path), QJsonDocument(json).toJson());
 }
 
 QList<EtcdBackup> etcdBackups(const Site &site)

@@ -3,30 +3,12 @@
 #include "backends/engine/etcd/partfile.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QFileInfo>
 
-#ifdef Q_OS_WIN
-#include <io.h>
-#else
-#include <unistd.h>
-#endif
-
 namespace castello {
-
-namespace {
-
-bool isOnDisk(int handle)
-{
-#ifdef Q_OS_WIN
-    return ::_commit(handle) == 0;
-#else
-    return ::fsync(handle) == 0;
-#endif
-}
-
-} // namespace
 
 PartFile::~PartFile()
 {
@@ -40,8 +22,8 @@ Result<void> PartFile::open(const QString &path)
 {
     m_path = path;
     m_part.setFileName(path + QStringLiteral(".part"));
-    const auto mode = QIODevice::WriteOnly | QIODevice::NewOnly;
-    m_isLeft = m_part.open(mode, QFile::ReadOwner | QFile::WriteOwner);
+    const auto opened = openPrivate(m_part, QIODevice::WriteOnly | QIODevice::NewOnly);
+    m_isLeft = opened.has_value();
     if (m_isLeft) {
         return {};
     }
@@ -54,7 +36,7 @@ Result<void> PartFile::open(const QString &path)
         Text::tr("nothing can be written into the folder %1; check who owns it, its permissions "
                  "and whether its disk is mounted read-only")
             .arg(QDir::toNativeSeparators(QFileInfo(path).path())),
-        m_part.errorString());
+        opened.error().detail);
 }
 
 Result<void> PartFile::write(QByteArrayView bytes)
@@ -69,7 +51,7 @@ Result<void> PartFile::write(QByteArrayView bytes)
 
 Result<void> PartFile::flush()
 {
-    if (!m_part.flush() || !isOnDisk(m_part.handle())) {
+    if (!flushToDisk(m_part)) {
         return notWhole();
     }
     return {};
@@ -77,8 +59,10 @@ Result<void> PartFile::flush()
 
 Result<void> PartFile::appear()
 {
-    m_isLeft = !m_part.rename(m_path); // closes it
-    return m_isLeft ? notWhole() : Result<void>();
+    m_part.close();
+    auto renamed = renameFile(m_part.fileName(), m_path);
+    m_isLeft = !renamed;
+    return renamed;
 }
 
 std::unexpected<Error> PartFile::notWhole() const

@@ -26,7 +26,7 @@ public:
     [[nodiscard]] Result<void> write(QByteArrayView bytes);
     /// Waits until the disk has all of it. Errors: as write.
     [[nodiscard]] Result<void> flush();
-    /// Gives it its name. Precondition: flushed. Errors: as write.
+    /// Gives it its name. Precondition: flushed. Errors: as renameFile.
     [[nodiscard]] Result<void> appear();
 
     [[nodiscard]] qint64 size() const { return m_size; }

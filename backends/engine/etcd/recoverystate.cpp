@@ -3,12 +3,12 @@
 #include "backends/engine/etcd/recoverystate.h"
 
 #include "backends/engine/core/site.h"
+#include "model/system/files.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -45,16 +45,13 @@ Result<void> writeRecoveryState(const Site &site, const RecoveryState &state)
         json[u"machine"_s] = state.machine->toString();
     }
     QDir().mkpath(site.stateFolder);
-    QSaveFile file(pathOf(site));
-    const QByteArray content = QJsonDocument(json).toJson();
-    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()
-        || !file.commit()) {
-        return failure(ErrorCode::PermissionDenied,
+    if (const auto written = replaceFile(pathOf(site), QJsonDocument(json).toJson()); !written) {
+        return writeFailure(written.error(),
+            ErrorCode::PermissionDenied,
             QCoreApplication::translate("castello::Recovery",
                 "%1 cannot be written, so nothing was begun; make room there, or make the folder "
                 "writable")
-                .arg(QDir::toNativeSeparators(file.fileName())),
-            file.errorString());
+                .arg(QDir::toNativeSeparators(pathOf(site))));
     }
     return {};
 }

@@ -10,11 +10,11 @@
 #include "model/generate/flux/partlists.h"
 #include "model/generate/flux/renovate.h"
 #include "model/providers/porting.h"
+#include "model/system/files.h"
 #include "model/yaml/yamlpath.h"
 
 #include <QDir>
 #include <QFile>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -40,10 +40,7 @@ QByteArray keptManifest(const QString &path, const QString &version)
 void keepManifest(const QString &path, const QByteArray &manifest)
 {
     QDir().mkpath(QFileInfo(path).path());
-    QSaveFile file(path);
-    if (file.open(QIODevice::WriteOnly) && file.write(manifest) == manifest.size()) {
-        file.commit();
-    }
+    (void)replaceFile(path, manifest);
 }
 
 /// From the nearest place that has it; as it was generated before what a person made of that.

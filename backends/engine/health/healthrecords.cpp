@@ -3,11 +3,11 @@
 #include "backends/engine/health/healthrecords.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QJsonDocument>
 #include <QLockFile>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -99,8 +99,7 @@ QList<CastleEvent> HealthRecords::keepEvents(QList<CastleEvent> events, const QD
     QLockFile lock(m_folder + u"/lock"_s);
     (void)lock.tryLock(kLockPatience); // else a line may be lost, which is better than all of them
     QFile file(m_folder + kEventsFile);
-    const bool isOpen
-        = file.open(QIODevice::ReadWrite | QIODevice::Append, QFile::ReadOwner | QFile::WriteOwner);
+    const bool isOpen = openPrivate(file, QIODevice::ReadWrite | QIODevice::Append).has_value();
     const bool isTorn
         = isOpen && file.size() > 0 && file.seek(file.size() - 1) && file.read(1) != "\n";
     const QByteArray lines = (isTorn ? "\n" : "") + jsonLinesOf(events);
@@ -143,11 +142,9 @@ QList<QJsonObject> HealthRecords::read(const QString &name) const
 
 void HealthRecords::replace(const QString &name, const QByteArray &content)
 {
-    QSaveFile file(m_folder + name);
-    const bool isWritten = QDir().mkpath(m_folder) && file.open(QIODevice::WriteOnly)
-        && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        && file.write(content) == content.size() && file.commit();
-    noteOutcome(isWritten, file.errorString());
+    QDir().mkpath(m_folder);
+    const auto written = replaceFile(m_folder + name, content, Readers::Owner);
+    noteOutcome(written.has_value(), written ? QString() : written.error().detail);
 }
 
 void HealthRecords::noteOutcome(bool isWritten, const QString &why)

@@ -82,6 +82,7 @@ Redaction::Redaction(Castle castle)
         chart.values = {};
     }
     if (QString home = QDir::homePath(); home != QDir::rootPath()) {
+        m_substitutes.insert(QDir::toNativeSeparators(home), u"~"_s);
         replace(home, u"~"_s);
     }
 }

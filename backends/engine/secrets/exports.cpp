@@ -9,13 +9,13 @@
 #include "model/base/text.h"
 #include "model/health/upkeep.h"
 #include "model/providers/porting.h"
+#include "model/system/files.h"
 #include "model/yaml/yamlemitter.h"
 #include "model/yaml/yamlreader.h"
 
 #include <QDir>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 #include <QSslCertificate>
 
 namespace castello {
@@ -157,7 +157,7 @@ Result<void> rememberExport(
 
 Result<void> saveExport(const QString &stateFolder, const QString &path, const QByteArray &config)
 {
-    return writeForOwner(path, config).and_then([&] {
+    return replaceFile(path, config, Readers::Owner).and_then([&] {
         return rememberExport(stateFolder, path, config);
     });
 }
@@ -190,24 +190,10 @@ Async<bool> renewExport(SitePointer site, QString path, QDateTime now, std::stop
     if (end && text != before && path == keptKubeconfigPath(*site)) {
         CASTELLO_CO_CHECK(keepKubeconfig(site, Secret(text), stop));
     } else if (end && text != before) {
-        written = writeForOwner(path, text);
+        written = replaceFile(path, text, Readers::Owner);
     }
     co_return written.and_then([&] { return noteEnd(site->stateFolder, path, *end); })
         .transform([&] { return text != before; });
-}
-
-Result<void> writeForOwner(const QString &path, const QByteArray &content)
-{
-    QSaveFile file(path);
-    if (file.open(QIODevice::WriteOnly)
-        && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) // before anything is in it
-        && file.write(content) >= 0 && file.commit()) {
-        return {};
-    }
-    return failure(ErrorCode::PermissionDenied,
-        Text::tr("%1 cannot be written; check its permissions and the free space")
-            .arg(QDir::toNativeSeparators(path)),
-        file.errorString());
 }
 
 } // namespace castello

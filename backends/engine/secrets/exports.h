@@ -35,7 +35,4 @@ namespace castello {
 [[nodiscard]] Async<bool> renewExport(
     SitePointer site, QString path, QDateTime now, std::stop_token stop);
 
-/// Writes a whole file or nothing, so that only its owner can read it.
-[[nodiscard]] Result<void> writeForOwner(const QString &path, const QByteArray &content);
-
 } // namespace castello

@@ -26,7 +26,8 @@ QStringList filesToKeep(const Site &site)
         }
     }
     const QString bundle = QDir(site.filesFolder).relativeFilePath(bundlePath(site));
-    if (!bundle.startsWith("../"_L1)) { // else it is somebody else's affair
+    if (QDir::isRelativePath(bundle)
+        && !bundle.startsWith("../"_L1)) { // else it is somebody else's affair
         files.prepend(bundle);
     }
     if (!site.castleFile.isEmpty()) {

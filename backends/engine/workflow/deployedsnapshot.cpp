@@ -3,12 +3,12 @@
 #include "backends/engine/workflow/deployedsnapshot.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 
 namespace castello {
 
@@ -36,14 +36,14 @@ Result<void> writeDeployedSnapshot(const QString &folder, const QList<GeneratedF
         });
     }
     const QJsonObject whole {{u"castelloDeployed"_s, kVersion}, {u"files"_s, array}};
-    QSaveFile target(snapshotFile(folder));
-    if (!QDir().mkpath(folder) || !target.open(QIODevice::WriteOnly)
-        || target.write(QJsonDocument(whole).toJson(QJsonDocument::Compact)) < 0
-        || !target.commit()) {
-        return failure(ErrorCode::PermissionDenied,
+    QDir().mkpath(folder);
+    if (const auto written
+        = replaceFile(snapshotFile(folder), QJsonDocument(whole).toJson(QJsonDocument::Compact));
+        !written) {
+        return writeFailure(written.error(),
+            ErrorCode::PermissionDenied,
             Text::tr("%1 cannot be written; the next preview has nothing to compare with")
-                .arg(target.fileName()),
-            target.errorString());
+                .arg(snapshotFile(folder)));
     }
     return {};
 }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/client/labpaths.h"
 
+#include "model/system/environment.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QStandardPaths>
@@ -20,22 +22,25 @@ constexpr qsizetype kLongestSocketPath = 100;
 
 QString defaultLabFolder()
 {
-    const QString state = QStandardPaths::writableLocation(QStandardPaths::GenericStateLocation);
-    return QDir(state).filePath(u"castello/lab"_s);
+    return userFolder(UserFolder::State) + u"/lab"_s;
 }
 
 QString labSocketPath(const QString &stateFolder)
 {
     const QString absolute = QDir(stateFolder).absolutePath();
+    const QByteArray hash
+        = QCryptographicHash::hash(absolute.toUtf8(), QCryptographicHash::Sha256).toHex();
+    const QString name = u"castello-lab-%1.sock"_s.arg(QString::fromLatin1(hash.left(16)));
+#ifdef Q_OS_WIN // a named pipe is not in a folder
+    return name;
+#else
     const QString path = absolute + u"/lab.sock"_s;
     if (path.toUtf8().size() <= kLongestSocketPath) {
         return path;
     }
-    const QByteArray hash
-        = QCryptographicHash::hash(absolute.toUtf8(), QCryptographicHash::Sha256).toHex();
     const QString runtime = QStandardPaths::writableLocation(QStandardPaths::RuntimeLocation);
-    return QDir(runtime.isEmpty() ? QDir::tempPath() : runtime)
-        .filePath(u"castello-lab-%1.sock"_s.arg(QString::fromLatin1(hash.left(16))));
+    return QDir(runtime.isEmpty() ? QDir::tempPath() : runtime).filePath(name);
+#endif
 }
 
 QString labRepositoryPath(const QString &folder, const QString &remote)

@@ -39,7 +39,7 @@ QProcessEnvironment labEnvironment()
         const bool isNeeded = name == "HOME"_L1 || name == "PATH"_L1 || name == "LANG"_L1
             || name.startsWith("LC_"_L1) || name.startsWith("XDG_"_L1)
             || name.endsWith("SAN_OPTIONS"_L1) || name.toUpper() == "SYSTEMROOT"_L1
-            || name == "LD_LIBRARY_PATH"_L1;
+            || name == "LD_LIBRARY_PATH"_L1 || name == "TEMP"_L1 || name == "USERPROFILE"_L1;
         if (isNeeded) {
             environment.insert(name, own.value(name));
         }
@@ -57,9 +57,14 @@ Result<void> launch(const QString &stateFolder, const LabProgram &program)
     process.setStandardErrorFile(QProcess::nullDevice());
     process.setWorkingDirectory(QDir::rootPath());
     process.setProcessEnvironment(labEnvironment());
-#ifdef Q_OS_WIN // in our console it would end with Ctrl+C, or with that console
-    process.setCreateProcessArgumentsModifier(
-        [](QProcess::CreateProcessArguments *arguments) { arguments->flags |= CREATE_NO_WINDOW; });
+#ifdef Q_OS_WIN
+    process.setCreateProcessArgumentsModifier([](QProcess::CreateProcessArguments *arguments) {
+        // In our console, the lab would end with Ctrl+C or with that console.
+        arguments->flags |= CREATE_NO_WINDOW;
+        // With our handles, it would keep a pipe open, and `castello deploy | more` would not end.
+        arguments->inheritHandles = false;
+        arguments->startupInfo->dwFlags &= ~DWORD(STARTF_USESTDHANDLES);
+    });
 #endif
     if (!process.startDetached()) {
         return failure(ErrorCode::Unexpected,

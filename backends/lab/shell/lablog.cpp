@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/shell/lablog.h"
 
+#include "model/system/files.h"
+
 #include <QDateTime>
 
 namespace castello::lab {
@@ -20,9 +22,7 @@ LabLog::LabLog(const QString &path)
 
 void LabLog::open()
 {
-    if (m_file.open(QIODevice::WriteOnly | QIODevice::Append)) {
-        m_file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-    }
+    (void)openPrivate(m_file, QIODevice::Append); // the lab also runs without a log
 }
 
 void LabLog::write(const QString &event)

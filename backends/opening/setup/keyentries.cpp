@@ -8,6 +8,7 @@
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "model/base/text.h"
 #include "model/document/realpath.h"
+#include "model/system/files.h"
 
 #include <QDir>
 #include <QFile>
@@ -40,7 +41,7 @@ Result<void> recordBackup(const QString &recipient, const QString &file)
     records[recipient] = QJsonObject {
         {u"file"_s, file}, {u"verified"_s, QDate::currentDate().toString(Qt::ISODate)}};
     QDir().mkpath(stateFolder());
-    return writeForOwner(backupRecordFile(), QJsonDocument(records).toJson());
+    return replaceFile(backupRecordFile(), QJsonDocument(records).toJson(), Readers::Owner);
 }
 
 Secret readKeyFile(const QString &path)
@@ -119,7 +120,8 @@ Async<void> backUpAgeKey(std::shared_ptr<KeyStore> keys, QString file, QString c
             Text::tr("%1 holds another age key and was not replaced. Choose another name.")
                 .arg(file));
     }
-    if (const auto written = writeForOwner(file, key->reveal().trimmed().toByteArray() + '\n');
+    if (const auto written
+        = replaceFile(file, key->reveal().trimmed().toByteArray() + '\n', Readers::Owner);
         !written) {
         co_return written;
     }

@@ -3,6 +3,7 @@
 #include "backends/secrets/keystores/environmentkeystore.h"
 
 #include "model/base/text.h"
+#include "model/system/environment.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -31,9 +32,9 @@ QString EnvironmentKeyStore::variableName(const QString &name)
 
 Async<std::optional<Secret>> EnvironmentKeyStore::read(QString name)
 {
-    QByteArray value = qgetenv(variableName(name).toLatin1().constData());
+    QByteArray value = environmentBytes(variableName(name).toLatin1().constData());
     if (value.isEmpty() && name == kOperatorIdentityName) {
-        value = qgetenv("SOPS_AGE_KEY");
+        value = environmentBytes("SOPS_AGE_KEY");
     }
     if (value.isEmpty()) {
         co_return std::optional<Secret>();

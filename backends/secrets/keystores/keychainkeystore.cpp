@@ -26,6 +26,34 @@ const QString kService = u"castello"_s;
 /// Long enough for a person to find and type the keychain's password.
 constexpr std::chrono::minutes kPatience {2};
 
+/// On Windows, QtKeychain ignores the service, and a bare name could be another program's
+/// credential. Source: QtKeychain 0.15, keychain_win.cpp.
+QString keyOf(const QString &name)
+{
+#ifdef Q_OS_WIN
+    return kService + u'/' + name;
+#else
+    return name;
+#endif
+}
+
+QString unusableKeychain()
+{
+#if defined(Q_OS_WIN)
+    return Text::tr("Windows Credential Manager failed. It needs a desktop session, and an entry "
+                    "can hold about 18 KB. To use a passphrase file instead, choose it in the "
+                    "window's Settings or pass --keys file:PATH");
+#elif defined(Q_OS_MACOS)
+    return Text::tr(
+        "The macOS keychain cannot be used. Unlock the login keychain in Keychain Access. To use a "
+        "passphrase file instead, choose it in the window's Settings or pass --keys file:PATH");
+#else
+    return Text::tr("the system keychain cannot be used; log in to a desktop with a running "
+                    "keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: "
+                    "in the window's Settings, or with --keys file:PATH");
+#endif
+}
+
 std::unexpected<Error> explain(QKeychain::Error error, const QString &words)
 {
     switch (error) {
@@ -35,12 +63,7 @@ std::unexpected<Error> explain(QKeychain::Error error, const QString &words)
             Text::tr("the system keychain refused; unlock it and allow Castello to use it"),
             words);
     default:
-        return failure(ErrorCode::Unreachable,
-            Text::tr(
-                "the system keychain cannot be used; log in to a desktop with a running keychain "
-                "(gnome-keyring, KWallet), or keep the secrets in a passphrase file: in the "
-                "window's Settings, or with --keys file:PATH"),
-            words);
+        return failure(ErrorCode::Unreachable, unusableKeychain(), words);
     }
 }
 
@@ -91,7 +114,7 @@ std::unexpected<Error> timeout()
 Async<std::optional<Secret>> readEntry(QString name)
 {
     auto *job = new QKeychain::ReadPasswordJob(kService);
-    job->setKey(name);
+    job->setKey(keyOf(name));
     QString words;
     const auto error = co_await finish(job, &words);
     if (!error) {
@@ -132,7 +155,7 @@ Async<std::optional<Secret>> KeychainKeyStore::read(QString name)
 Async<void> KeychainKeyStore::write(QString name, Secret value)
 {
     auto *job = new QKeychain::WritePasswordJob(kService);
-    job->setKey(name);
+    job->setKey(keyOf(name));
     job->setBinaryData(value.reveal().toByteArray());
     return change(job);
 }
@@ -140,7 +163,7 @@ Async<void> KeychainKeyStore::write(QString name, Secret value)
 Async<void> KeychainKeyStore::remove(QString name)
 {
     auto *job = new QKeychain::DeletePasswordJob(kService);
-    job->setKey(name);
+    job->setKey(keyOf(name));
     return change(job);
 }
 

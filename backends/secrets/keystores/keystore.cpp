@@ -12,7 +12,7 @@ QString KeyStore::remedy(const QString &name) const
 {
     return QCoreApplication::translate(
         "castello::KeyStore", "store it with “castello secret set %1”")
-        .arg(shellWord(name));
+        .arg(localShellWord(name));
 }
 
 } // namespace castello

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/keystores/sopsidentities.h"
 
+#include "model/system/environment.h"
+
 #include <QDir>
 #include <QFile>
 
@@ -31,7 +33,7 @@ QString settingsFolderOfSops()
 QList<AgeIdentity> identitiesOfSops()
 {
     constexpr qint64 kLongestKeyFile = qint64(1) << 20;
-    QList<Secret> texts {Secret(qgetenv("SOPS_AGE_KEY"))};
+    QList<Secret> texts {Secret(environmentBytes("SOPS_AGE_KEY"))};
     for (const QString &path : {qEnvironmentVariable("SOPS_AGE_KEY_FILE"),
              QString(settingsFolderOfSops() + u"/sops/age/keys.txt"_s)}) {
         if (QFile file(path); !path.isEmpty() && file.open(QIODevice::ReadOnly)) {

@@ -284,7 +284,7 @@ private Q_SLOTS:
             kBucketSecret.toUtf8(),
             m_lab.token.reveal().toByteArray().split('=').last(),
             contentOf(m_git.path(u"backup.agekey"_s)).trimmed()};
-        for (const QString &folder : {m_git.path({}), qEnvironmentVariable("XDG_STATE_HOME")}) {
+        for (const QString &folder : {m_git.path({}), qEnvironmentVariable("CASTELLO_HOME")}) {
             for (QDirIterator it(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
                 it.hasNext();) {
                 const QByteArray content = it.next().endsWith(u"backup.agekey")

@@ -9,6 +9,7 @@
 #include "tests/acceptance/window/windowuser.h"
 #include "tests/support/await.h"
 #include "tests/support/files.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 
 #include <QClipboard>
@@ -86,7 +87,7 @@ private Q_SLOTS:
         m_user->choosePath(home(u"talosconfig"_s));
         m_user->waitForText(u"exportMessage"_s, u"Only you"_s);
         QVERIFY(contentOf(home(u"talosconfig"_s)).contains("contexts:"));
-        QVERIFY(!QFile::permissions(home(u"talosconfig"_s)).testFlag(QFile::ReadOther));
+        QVERIFY(test::isPrivateFile(home(u"talosconfig"_s)));
     }
 
     void showsTheReportBeforeSavingIt()

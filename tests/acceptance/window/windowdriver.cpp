@@ -5,6 +5,7 @@
 #include "app/widgets/style/appstyle.h"
 #include "model/castle/machine.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 
 #include <QApplication>
 #include <QLabel>
@@ -60,10 +61,7 @@ void send(QWidget *widget,
 WindowDriver::WindowDriver()
     : m_home(QDir::tempPath() + u"/castello-window-XXXXXX"_s)
 {
-    for (const char *name :
-        {"HOME", "XDG_STATE_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"}) {
-        qputenv(name, m_home.path().toUtf8());
-    }
+    useUserHome(m_home.path());
     applyStyle(*qApp);
     m_window = std::make_unique<MainWindow>();
     m_window->workspace()->access.setSpeed(kLabSpeed);

@@ -9,6 +9,7 @@
 #include "tests/support/await.h"
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -108,8 +109,7 @@ private:
 void TestRunController::init()
 {
     m_home = std::make_unique<QTemporaryDir>(QDir::tempPath() + u"/castello-run-XXXXXX"_s);
-    qputenv("XDG_STATE_HOME", m_home->path().toUtf8());
-    qputenv("XDG_RUNTIME_DIR", m_home->path().toUtf8());
+    test::useCastelloHome(m_home->path());
     m_workspace = std::make_unique<Workspace>();
     m_workspace->access.setSpeed(60);
     openSample();
@@ -312,7 +312,7 @@ void TestRunController::saysWhatToDoWhenTheLabDies()
     runUntil(StepKind::CreateVm);
     const int process = labProcess();
     QVERIFY(process > 1);
-    QCOMPARE(::kill(process, SIGKILL), 0);
+    QVERIFY(test::killProcess(process));
     QTRY_VERIFY_WITH_TIMEOUT(!ended.isEmpty(), kLong);
     const auto report = ended.first().first().value<RunReport>();
     QCOMPARE(report.kind, RunReport::Kind::Failed);
@@ -491,12 +491,15 @@ void TestRunController::resetsNoLabThatIsAtWork()
 
 void TestRunController::aResetThatTheLabDoesNotHearCanBeCancelled()
 {
+    CASTELLO_SKIP_ON_WINDOWS("Windows has no SIGSTOP");
     planFor(Plan::Purpose::Deploy);
     QTRY_VERIFY(!m_workspace->run.isBusy() && !m_workspace->monitor.poller().isReading());
     const int process = labProcess();
     QVERIFY(process > 1);
+#ifndef Q_OS_WIN
     QCOMPARE(::kill(process, SIGSTOP), 0);
     const auto goOn = qScopeGuard([process] { ::kill(process, SIGCONT); });
+#endif
     QSignalSpy reset(&m_workspace->run, &RunController::labReset);
     QSignalSpy failed(&m_workspace->run, &RunController::failed);
     m_workspace->run.resetLab();

@@ -15,6 +15,7 @@
 #include "tests/support/accessiblestates.h"
 #include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 #include "tests/support/spokenname.h"
 #include "tests/support/timeouts.h"
 
@@ -198,9 +199,7 @@ void TestAccessibility::initTestCase()
 void TestAccessibility::init()
 {
     m_home = std::make_unique<QTemporaryDir>();
-    for (const char *folder : {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR"}) {
-        qputenv(folder, m_home->path().toLocal8Bit());
-    }
+    test::useUserHome(m_home->path());
     m_window = std::make_unique<MainWindow>();
     m_window->resize(1440, 900);
     m_window->show();

@@ -52,7 +52,6 @@ private Q_SLOTS:
     void reportsAndThenDeploysAReplica()
     {
         const WindowStage stage;
-        qputenv("XDG_RUNTIME_DIR", stage.home.path().toUtf8());
         const auto end = qScopeGuard(endLab);
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
         Workspace &workspace = *stage.window->workspace();
@@ -94,7 +93,6 @@ private Q_SLOTS:
     void aFailureSuggestsCommandsForItsPlace()
     {
         const WindowStage stage;
-        qputenv("XDG_RUNTIME_DIR", stage.home.path().toUtf8());
         const auto end = qScopeGuard(endLab);
         QVERIFY(!stage
                 .open(sampleWith("{type: aws, region: eu-central-1}")
@@ -119,7 +117,6 @@ private Q_SLOTS:
     void aRehearsalInTheCloudIsResumedThere()
     {
         const WindowStage stage;
-        qputenv("XDG_RUNTIME_DIR", stage.home.path().toUtf8());
         const auto end = qScopeGuard(endLab);
         QVERIFY(!stage.open(sampleWith("{type: aws, region: eu-central-1}")).isEmpty());
         const RunController &run = stage.window->workspace()->run;

@@ -7,6 +7,7 @@
 #include "app/window/workbench.h"
 #include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 #include "tests/support/timeouts.h"
 
 #include <QAbstractButton>
@@ -91,8 +92,7 @@ private:
 void TestKeyboard::init()
 {
     m_home = std::make_unique<QTemporaryDir>();
-    qputenv("XDG_CONFIG_HOME", m_home->filePath(u"config"_s).toLocal8Bit());
-    qputenv("XDG_STATE_HOME", m_home->filePath(u"state"_s).toLocal8Bit());
+    test::useCastelloHome(m_home->path());
     begin();
 }
 

@@ -11,6 +11,7 @@
 #include "tests/backends/git/person.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
 #include "tests/support/timeouts.h"
@@ -147,7 +148,7 @@ private Q_SLOTS:
         Q_EMIT find<QFileDialog>("logDialog")->fileSelected(path);
         find<QFileDialog>("logDialog")->close();
         QVERIFY(test::contentOf(path).contains("told to crash"));
-        QVERIFY(!(QFile::permissions(path) & QFile::ReadOther));
+        QVERIFY(test::isPrivateFile(path));
         mishap(u"none"_s);
         QTRY_COMPARE_WITH_TIMEOUT(monitor().health()->attentionCount(), 0, kLong);
     }
@@ -208,6 +209,9 @@ private Q_SLOTS:
 
     void opensAShellInTheOwnTerminal()
     {
+        if (test::kIsWindows || test::kIsMac) {
+            QSKIP("only Linux lets TERMINAL choose the terminal");
+        }
         const QString terminal = m_stage->home.filePath(u"terminal"_s);
         QVERIFY(
             test::writeFile(terminal, "#!/bin/sh\nshift\necho hostname | \"$@\" >\"$0.out\"\n"));

@@ -9,6 +9,7 @@
 #include "app/window/workbench.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -78,10 +79,7 @@ void TestRevealedSecrets::initTestCase()
 {
     applyStyle(*qobject_cast<QApplication *>(QCoreApplication::instance()));
     m_home = std::make_unique<QTemporaryDir>(QDir::tempPath() + u"/castello-secrets-XXXXXX"_s);
-    for (const char *folder :
-        {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"}) {
-        qputenv(folder, m_home->path().toUtf8());
-    }
+    test::useUserHome(m_home->path());
     m_window = std::make_unique<MainWindow>();
     m_window->resize(1440, 900);
     m_window->show();
@@ -227,9 +225,7 @@ void TestRevealedSecrets::theKubeconfigIsForItsOwnerOnly()
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(file.readAll().contains("client-key-data:"));
-    constexpr auto kOthers
-        = QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
-    QCOMPARE(file.permissions() & kOthers, QFile::Permissions());
+    QVERIFY(test::isPrivateFile(path));
     QVERIFY(file.remove());
 }
 

@@ -9,6 +9,7 @@
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -20,7 +21,6 @@
 #include <QTest>
 
 #include <algorithm>
-#include <csignal>
 
 namespace tst_runends {
 
@@ -78,9 +78,7 @@ void TestRunEnds::initTestCase()
 void TestRunEnds::init()
 {
     m_home = std::make_unique<QTemporaryDir>(QDir::tempPath() + u"/castello-ends-XXXXXX"_s);
-    for (const char *folder : {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR"}) {
-        qputenv(folder, m_home->path().toUtf8());
-    }
+    test::useUserHome(m_home->path());
     m_file = m_home->filePath(u"tazlab.castle.yaml"_s);
     QVERIFY(test::writeFile(m_file, test::sampleCastleText()));
 }
@@ -171,7 +169,7 @@ void TestRunEnds::aFailedRunSaysWhyAndWhatToDo()
     QVERIFY(lock.open(QIODevice::ReadOnly));
     const int process = lock.readLine().trimmed().toInt();
     QVERIFY(process > 1);
-    QCOMPARE(::kill(process, SIGKILL), 0);
+    QVERIFY(test::killProcess(process));
     QTRY_VERIFY_WITH_TIMEOUT(!said(u"runReport"_s).isEmpty(), kLong);
     QVERIFY2(said(u"runReport"_s).contains("The lab stopped during the run."_L1),
         qPrintable(said(u"runReport"_s)));

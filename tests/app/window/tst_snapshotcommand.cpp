@@ -5,6 +5,7 @@
 #include "app/window/commands/snapshotcommand.h"
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -85,10 +86,7 @@ private:
 
 void TestSnapshotCommand::initTestCase()
 {
-    for (const char *folder :
-        {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"}) {
-        qputenv(folder, m_home.path().toUtf8());
-    }
+    test::useUserHome(m_home.path());
     m_workspace = std::make_unique<Workspace>();
     m_messages = std::make_unique<MessageArea>();
     m_actions = std::make_unique<ActionRegistry>();

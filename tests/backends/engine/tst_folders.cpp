@@ -1,7 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/core/folders.h"
 #include "backends/engine/core/keystores.h"
+#include "backends/engine/report/redaction.h"
 #include "backends/opening/target.h"
+#include "model/system/environment.h"
+#include "tests/support/platform.h"
 
 #include <QDir>
 #include <QTest>
@@ -17,6 +21,8 @@ class TestFolders : public QObject
 private Q_SLOTS:
     void castlesOfOneNameRehearseApart();
     void aKeyFileMayBeNamedFromTheHome();
+    void oneVariableMovesAllFolders();
+    void aReportHidesTheHomeInBothSpellings();
 };
 
 void TestFolders::castlesOfOneNameRehearseApart()
@@ -42,6 +48,31 @@ void TestFolders::aKeyFileMayBeNamedFromTheHome()
         = [](const QString &name) { return openKeyStore(name, {}).value()->description(); };
     QVERIFY(placeOf(u"file:~/keys.age"_s).endsWith(QDir::homePath() + u"/keys.age"_s));
     QVERIFY(placeOf(u"file:/tmp/~/keys.age"_s).endsWith(u" /tmp/~/keys.age"_s));
+}
+
+void TestFolders::oneVariableMovesAllFolders()
+{
+    const QString home = QDir::temp().filePath(u"Nicolò 東京"_s);
+    test::useCastelloHome(home);
+    QCOMPARE(logFile(), home + u"/state/castello.log"_s);
+    QCOMPARE(labFolder(), home + u"/state/lab"_s);
+    QCOMPARE(imageFolder(), home + u"/cache/images"_s);
+    QCOMPARE(userFolder(UserFolder::Config), home + u"/config"_s);
+    test::useCastelloHome({});
+#ifdef Q_OS_LINUX // where released versions have their files
+    qputenv("XDG_CONFIG_HOME", "/a");
+    qputenv("XDG_STATE_HOME", "/b");
+    qputenv("XDG_CACHE_HOME", "/c");
+    QCOMPARE(userFolder(UserFolder::Config), u"/a/castello"_s);
+    QCOMPARE(labFolder(), u"/b/castello/lab"_s);
+    QCOMPARE(imageFolder(), u"/c/castello/images"_s);
+#endif
+}
+
+void TestFolders::aReportHidesTheHomeInBothSpellings()
+{
+    const QString text = QDir::homePath() + u" and "_s + QDir::toNativeSeparators(QDir::homePath());
+    QCOMPARE(Redaction(Castle()).of(text).toString(), u"~ and ~"_s);
 }
 
 QTEST_GUILESS_MAIN(TestFolders)

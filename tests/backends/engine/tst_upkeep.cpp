@@ -13,6 +13,7 @@
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 #include "tests/backends/engine/health/livingstage.h"
+#include "tests/support/platform.h"
 #include "tests/support/says.h"
 
 #include <QJsonArray>
@@ -158,7 +159,7 @@ private Q_SLOTS:
             && isSignedBy(renewed.certificate, stage.bundle().kubernetes.certificate));
         QVERIFY(daysLeft(renewed) >= 364);
         QVERIFY(readIfThere(stage.path)->endsWith(added));
-        QVERIFY(!QFile::permissions(stage.path).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+        QVERIFY(test::isPrivateFile(stage.path));
         QVERIFY(stage.keep().isEmpty());
         stage.report = stage.lookOnce().report;
         CASTELLO_SAYS(stage.item(id).words, u"364 day");

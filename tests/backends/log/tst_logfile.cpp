@@ -3,6 +3,7 @@
 #include "backends/log/calllog.h"
 #include "backends/log/logfile.h"
 #include "tests/support/files.h"
+#include "tests/support/platform.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -42,9 +43,7 @@ private Q_SLOTS:
             uR"(\A[-0-9]+T[0-9:.]+Z \d+ home server: GET host/a%20b -> 200 \(\d+ ms\)\n\z)"_s);
         const QString written = QString::fromUtf8(test::contentOf(m_file));
         QVERIFY2(written.contains(line), qPrintable(written));
-#ifdef Q_OS_UNIX
-        QVERIFY(!QFile::permissions(m_file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
-#endif
+        QVERIFY(test::isPrivateFile(m_file));
     }
 
     void aServerCannotForgeALineOrLeakAToken()

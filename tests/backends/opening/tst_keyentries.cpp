@@ -6,6 +6,7 @@
 #include "tests/support/await.h"
 #include "tests/support/files.h"
 #include "tests/support/memorykeystore.h"
+#include "tests/support/platform.h"
 
 #include <QFile>
 #include <QObject>
@@ -26,11 +27,7 @@ class TestKeyEntries : public QObject
     QTemporaryDir m_home;
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        qputenv("HOME", m_home.path().toUtf8());
-        qputenv("XDG_STATE_HOME", m_home.path().toUtf8());
-    }
+    void initTestCase() { test::useUserHome(m_home.path()); }
 
     void anAgeKeyIsBackedUpAndNeverReplaced()
     {
@@ -43,7 +40,7 @@ private Q_SLOTS:
             codeOf(await(backUpAgeKey(keys, castle + u".key"_s, castle))), ErrorCode::InvalidInput);
         QVERIFY(!findAgeKeyBackup(recipient));
         QVERIFY(await(backUpAgeKey(keys, file, castle)));
-        QVERIFY(!QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+        QVERIFY(test::isPrivateFile(file));
         QCOMPARE(findAgeKeyBackup(recipient).value().file, file);
 
         const auto others = std::make_shared<MemoryKeyStore>();

@@ -175,11 +175,12 @@ void TestJournal::lockOfADeadProcessIsTakenOver()
 
 void TestJournal::saysWhichFolderIsFull()
 {
+    CASTELLO_REQUIRE_FILE_SIZE_LIMIT();
     const auto journal = opened();
     QVERIFY(journal->beginRun({}));
     const QByteArray before = content();
     {
-        const test::FileSizeLimit full(rlim_t(before.size() + 10));
+        const test::FileSizeLimit full(quint64(before.size() + 10));
         const auto written = journal->recordFact(u"a"_s, u"upid"_s, u"1"_s);
         QVERIFY(!written);
         QVERIFY(written.error().message.contains(m_folder->path()));

@@ -373,6 +373,7 @@ void TestPlanRunner::laterRunKnowsWhatAnUnfinishedOneRecorded()
 
 void TestPlanRunner::journalThatCannotBeWrittenStartsNothing()
 {
+    CASTELLO_REQUIRE_FILE_SIZE_LIMIT();
     const test::FileSizeLimit full(10);
     run(u"a"_s);
     QVERIFY(!m_result->has_value());

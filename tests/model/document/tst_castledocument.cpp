@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/document/castledocument.h"
 #include "tests/support/files.h"
+#include "tests/support/filesizelimit.h"
 #include "tests/support/places.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 
 #include <QDir>
@@ -10,8 +12,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <csignal>
-#include <sys/resource.h>
 #include <sys/stat.h>
 
 namespace tst_castledocument {
@@ -184,6 +184,7 @@ void TestCastleDocument::doesNotOverwriteWhatAnotherProgramWrote()
 
 void TestCastleDocument::keepsLinksAndPermissions()
 {
+    CASTELLO_SKIP_ON_WINDOWS("creating a symbolic link needs a privilege on Windows");
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"real.castle.yaml"_s);
     const QString link = folder.filePath(u"link.castle.yaml"_s);
@@ -203,6 +204,7 @@ void TestCastleDocument::keepsLinksAndPermissions()
 
 void TestCastleDocument::keepsTheFileWhenItCannotBeWritten()
 {
+    CASTELLO_REQUIRE_FILE_SIZE_LIMIT();
     const QTemporaryDir folder;
     const QString path = folder.filePath(u"t.castle.yaml"_s);
     QVERIFY(test::writeFile(path, "a: 1\n"));
@@ -210,14 +212,10 @@ void TestCastleDocument::keepsTheFileWhenItCannotBeWritten()
     QVERIFY(document->set(u"a", u"2").has_value());
 
     // A limit on the size of files fails a write in the middle, as a full disk does.
-    rlimit before {};
-    QCOMPARE(getrlimit(RLIMIT_FSIZE, &before), 0);
-    const auto handler = std::signal(SIGXFSZ, SIG_IGN);
-    const rlimit small {2, before.rlim_max};
-    QCOMPARE(setrlimit(RLIMIT_FSIZE, &small), 0);
-    const auto saved = document->save(path);
-    setrlimit(RLIMIT_FSIZE, &before);
-    std::signal(SIGXFSZ, handler);
+    const auto saved = [&] {
+        const test::FileSizeLimit full(2);
+        return document->save(path);
+    }();
 
     QVERIFY(!saved.has_value());
     QVERIFY(saved.error().message.contains(path));
@@ -230,12 +228,14 @@ void TestCastleDocument::keepsTheFileWhenItCannotBeWritten()
 void TestCastleDocument::replacesNothingButFiles()
 {
     const QTemporaryDir folder;
+    CastleDocument document = CastleDocument::fromText("a: 1\n");
+#ifdef Q_OS_UNIX
     const QString pipe = folder.filePath(u"pipe"_s);
     QCOMPARE(mkfifo(QFile::encodeName(pipe).constData(), 0600), 0);
-    CastleDocument document = CastleDocument::fromText("a: 1\n");
     QCOMPARE(document.save(pipe).error().code, ErrorCode::InvalidInput);
     QCOMPARE(CastleDocument::open(pipe).error().code, ErrorCode::InvalidInput);
     QVERIFY(!QFileInfo(pipe).isFile());
+#endif
     QCOMPARE(document.save(folder.path()).error().code, ErrorCode::InvalidInput);
     QCOMPARE(document.save(folder.filePath(u"no/such/x.castle.yaml"_s)).error().code,
         ErrorCode::NotFound);

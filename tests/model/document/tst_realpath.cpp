@@ -6,9 +6,11 @@
 #include "model/document/castledocument.h"
 #include "model/document/realpath.h"
 #include "tests/support/files.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -37,8 +39,20 @@ private Q_SLOTS:
             {u"in"_s, u"sub"_s},
             {u"loop"_s, u"loop"_s}};
         for (const auto &[name, target] : links.asKeyValueRange()) {
-            QVERIFY(QFile::link(target, m_folder.filePath(u"repo/castle/"_s + name)));
+            QVERIFY(kIsWindows || QFile::link(target, m_folder.filePath(u"repo/castle/"_s + name)));
         }
+    }
+
+    void understandsWindowsPaths()
+    {
+        if (!kIsWindows) {
+            QVERIFY(isInside(u"/a"_s, uR"(/a/..\b)"_s));
+            return;
+        }
+        QVERIFY(isInside(u"C:/a"_s, uR"(c:\a\b)"_s));
+        QVERIFY(!isInside(u"C:/a"_s, uR"(C:\a\..\b)"_s));
+        QVERIFY(!isInside(u"C:/a"_s, u"D:/a/b"_s));
+        QVERIFY(!isInside(u"//localhost/a"_s, u"/localhost/a/b"_s));
     }
 
     void followsLinks_data()
@@ -56,7 +70,10 @@ private Q_SLOTS:
                  "castle/loop",
                  "missing/../castle/out",
                  ".git/hooks/pre-push",
-                 ".GIT/config"}) {
+                 ".GIT/config",
+                 ".git. /config",
+                 "GIT~1/config",
+                 ".git::$INDEX_ALLOCATION/config"}) {
             QTest::newRow(path) << false;
         }
     }
@@ -64,6 +81,10 @@ private Q_SLOTS:
     void followsLinks()
     {
         QFETCH(const bool, isBelow);
+        if (QString::fromUtf8(QTest::currentDataTag())
+                .contains(QRegularExpression(u"/(in|out|dangling|loop)"_s))) {
+            CASTELLO_SKIP_ON_WINDOWS("creating a symbolic link needs a privilege on Windows");
+        }
         const QString repository = m_folder.filePath(u"repo"_s);
         QCOMPARE(
             isInside(repository, repository + u'/' + QString::fromUtf8(QTest::currentDataTag())),
@@ -87,6 +108,9 @@ private Q_SLOTS:
         QFETCH(const QString, folder);
         QFETCH(const QString, path);
         QFETCH(const bool, isValid);
+        if (path.startsWith(u"out/")) {
+            CASTELLO_SKIP_ON_WINDOWS("creating a symbolic link needs a privilege on Windows");
+        }
         auto document = CastleDocument::fromText(
             sampleCastleText(), m_folder.filePath(folder + u"/castle/x.castle.yaml"_s));
         QVERIFY(document.set(u"cluster.patches", u"['@%1']"_s.arg(path)));

@@ -4,6 +4,7 @@
 #include "model/generate/cilium.h"
 #include "tests/support/castlebuilder.h"
 #include "tests/support/files.h"
+#include "tests/support/platform.h"
 
 #include <QDir>
 #include <QProcess>
@@ -86,6 +87,7 @@ void TestCiliumInstaller::leavesWhatEverRan_data()
 
 void TestCiliumInstaller::leavesWhatEverRan()
 {
+    CASTELLO_SKIP_ON_WINDOWS("the script needs a POSIX shell");
     QFETCH(const QByteArray, history);
     QFETCH(const QByteArray, calls);
     QFETCH(const bool, isDone);

@@ -55,6 +55,13 @@ Async<AccessKeys> runKeyCommand(KeyCommand command,
     std::chrono::milliseconds patience,
     std::stop_token stop)
 {
+#ifdef Q_OS_MACOS
+    // A program that the Finder starts does not have Homebrew's folders in its PATH.
+    if (const QString folders = environment.value(u"PATH"_s);
+        folders.split(u':').contains(u"/usr/bin"_s)) {
+        environment.insert(u"PATH"_s, folders + u":/opt/homebrew/bin:/usr/local/bin"_s);
+    }
+#endif
     const QString program = command.words.value(0);
     const QString path = pathOfProgram(program, environment);
     if (path.isEmpty()) {

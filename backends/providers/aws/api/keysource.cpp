@@ -80,12 +80,12 @@ Async<AccessKeys> askAwsCli(QString profile, QProcessEnvironment environment, st
         keys.error().message
             = Text::tr("The AWS profile “%1” has no keys of its own; install version 2 of the AWS "
                        "CLI, then run: aws sso login --profile %2")
-                  .arg(profile, shellWord(profile));
+                  .arg(profile, localShellWord(profile));
     } else if (!keys && keys.error().code == ErrorCode::PermissionDenied) {
         keys.error().message
             = Text::tr("The AWS CLI has no keys for the profile “%1”; log in, with single sign-on "
                        "by: aws sso login --profile %2")
-                  .arg(profile, shellWord(profile));
+                  .arg(profile, localShellWord(profile));
     }
     co_return keys;
 }

@@ -3,6 +3,7 @@
 #include "backends/providers/proxmox/images/imagefile.h"
 
 #include "model/base/text.h"
+#include "model/system/files.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -29,7 +30,7 @@ Async<void> download(ProxmoxPointer cluster,
         part, reportPercent(context, Text::tr("this computer to download the image: %1 %"))};
     const auto fetched = co_await cluster->factory.fetchImage(
         schematicId(image.schematic), image.version, image.factoryFile(), target, stop);
-    const bool isInPlace = fetched && (QFile::rename(part, path) || QFile::exists(path));
+    const bool isInPlace = fetched && (renameFile(part, path) || QFile::exists(path));
     QFile::remove(part); // what is left of it
     if (isInPlace || !fetched) {
         co_return fetched;

@@ -9,6 +9,7 @@
 #include "app/panels/living/usagechart.h"
 #include "app/panels/living/usagepanel.h"
 #include "tests/support/madeupnews.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/says.h"
 #include "tests/support/timeouts.h"
@@ -63,7 +64,7 @@ class TestLivingPanels : public QObject
 private Q_SLOTS:
     void init()
     {
-        qputenv("XDG_STATE_HOME", m_home.path().toUtf8());
+        test::useCastelloHome(m_home.path());
         m_workspace = std::make_unique<Workspace>();
         m_workspace->session.start(sampleCastleText());
     }

@@ -3,6 +3,7 @@
 #include "app/panels/plan/planmodel.h"
 #include "app/panels/plan/planpanel.h"
 #include "model/plan/planner.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -47,7 +48,7 @@ private:
 
 void TestPlanPanel::init()
 {
-    qputenv("XDG_STATE_HOME", m_home.path().toUtf8());
+    test::useCastelloHome(m_home.path());
     m_workspace = std::make_unique<Workspace>();
     m_workspace->session.start(test::sampleCastleText());
     QTRY_VERIFY(!m_workspace->run.isBusy() && !m_workspace->monitor.poller().isReading());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/preview/filepage.h"
 #include "app/panels/preview/previewpanel.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -201,7 +202,7 @@ void TestPreviewPanel::savesForTheOwnerOnly()
     Q_EMIT dialog->fileSelected(file.fileName());
     dialog->reject();
     QVERIFY(file.size() > 0);
-    QVERIFY(!file.permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+    QVERIFY(test::isPrivateFile(file.fileName()));
 }
 
 void TestPreviewPanel::asksBeforeItReveals()

@@ -3,6 +3,7 @@
 #include "app/panels/runview/runmodel.h"
 #include "app/panels/runview/runpanel.h"
 #include "model/plan/planner.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 
@@ -49,7 +50,7 @@ private:
 
 void TestRunPanel::init()
 {
-    qputenv("XDG_STATE_HOME", m_home.path().toUtf8());
+    test::useCastelloHome(m_home.path());
     m_workspace = std::make_unique<Workspace>();
     m_workspace->session.start(test::sampleCastleText());
     QTRY_VERIFY(!m_workspace->run.isBusy() && !m_workspace->monitor.poller().isReading());

@@ -19,6 +19,7 @@
 #include "tests/support/files.h"
 #include "tests/support/labend.h"
 #include "tests/support/panels.h"
+#include "tests/support/platform.h"
 #include "tests/support/timeouts.h"
 
 #include <QCheckBox>
@@ -104,9 +105,7 @@ void TestProviderDialog::initTestCase()
 void TestProviderDialog::init()
 {
     m_home = std::make_unique<QTemporaryDir>(QDir::tempPath() + u"/castello-provider-XXXXXX"_s);
-    for (const char *folder : {"XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR"}) {
-        qputenv(folder, m_home->path().toUtf8());
-    }
+    test::useUserHome(m_home->path());
     const auto lab = test::await(startLab(labFolder(), {{}, 20}, {}));
     QVERIFY2(lab.has_value(), qPrintable(lab ? QString() : lab.error().toString()));
     LabFurniture furniture;

@@ -186,6 +186,7 @@ void TestEtcdBackups::aPartIsAllOrNothing()
 
 void TestEtcdBackups::aFullDiskLeavesNothing()
 {
+    CASTELLO_REQUIRE_FILE_SIZE_LIMIT();
     const QString path = m_folder->filePath(u"long"_s);
     const FileSizeLimit limit(100'000);
     {

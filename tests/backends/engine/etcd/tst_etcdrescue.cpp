@@ -181,6 +181,7 @@ void TestEtcdRescue::saysWhatToDo()
     }
     std::optional<FileSizeLimit> limit;
     if (trouble == u"disk") {
+        CASTELLO_REQUIRE_FILE_SIZE_LIMIT();
         limit.emplace(300'000);
     }
     const auto kept = await(backUpEtcd(*cluster, {}, [](const QString &, qint64) { }, {}));

@@ -4,6 +4,7 @@
 #include "backends/lab/client/labpaths.h"
 #include "backends/lab/client/labprocess.h"
 #include "tests/support/places.h"
+#include "tests/support/platform.h"
 #include "tests/support/timeouts.h"
 
 #include <QCoroTask>
@@ -168,7 +169,7 @@ void TestLabProcess::resetEndsConnections()
 
 void TestLabProcess::shortensLongSocketPaths()
 {
-    QCOMPARE(labSocketPath(u"/tmp/lab"_s), u"/tmp/lab/lab.sock"_s);
+    QVERIFY(test::kIsWindows || labSocketPath(u"/tmp/lab"_s) == u"/tmp/lab/lab.sock");
     const QString longFolder = u"/tmp/"_s + QString(120, u'x');
     QVERIFY(labSocketPath(longFolder).size() < 100);
     QVERIFY(labSocketPath(longFolder) != labSocketPath(longFolder + u'x'));

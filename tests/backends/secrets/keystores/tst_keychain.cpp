@@ -1,11 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/secrets/keystores/keychainkeystore.h"
+#include "tests/support/platform.h"
 
 #include <QProcess>
+#include <QScopeGuard>
+#include <QSignalSpy>
 #include <QStandardPaths>
+#include <qt6keychain/keychain.h>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QUuid>
 
 namespace tst_keychain {
 
@@ -26,6 +31,7 @@ private Q_SLOTS:
     void keepsEntriesInASession();
     void saysThatItIsLocked();
     void saysSoWithoutABus();
+    void leavesOtherProgramsEntriesAlone();
 
 private:
     static void runInASession(const char *function);
@@ -34,6 +40,9 @@ private:
 /// One of the tests, inside a session with an unlocked keyring.
 void TestKeychain::runInASession(const char *function)
 {
+    if (test::kIsWindows || test::kIsMac) {
+        QSKIP("only Linux reaches its keychain through D-Bus");
+    }
     for (const auto &program : {u"dbus-run-session"_s, u"gnome-keyring-daemon"_s, u"bash"_s}) {
         if (QStandardPaths::findExecutable(program).isEmpty()) {
             QSKIP(qPrintable(u"needs "_s + program));
@@ -107,6 +116,9 @@ void TestKeychain::saysThatItIsLocked()
 
 void TestKeychain::saysSoWithoutABus()
 {
+    if (test::kIsWindows || test::kIsMac) {
+        QSKIP("only Linux reaches its keychain through D-Bus");
+    }
     qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent/bus");
     KeychainKeyStore store;
     const auto read = QCoro::waitFor(store.read(u"proxmox"_s));
@@ -117,6 +129,45 @@ void TestKeychain::saysSoWithoutABus()
     QVERIFY(!written.has_value());
     QVERIFY(!written.error().toString().contains(u"hush"_s));
     QVERIFY(!QCoro::waitFor(store.remove(u"proxmox"_s)).has_value());
+}
+
+/// Windows has no separate keychain for a test, so this uses a random name and removes its entries.
+void TestKeychain::leavesOtherProgramsEntriesAlone()
+{
+    if (!test::kIsWindows && !qEnvironmentVariableIsSet(kInside)) {
+        runInASession("leavesOtherProgramsEntriesAlone");
+        return;
+    }
+    const QString name = QUuid::createUuid().toString();
+    const auto run = [](QKeychain::Job &job, const QString &key) {
+        job.setAutoDelete(false);
+        job.setKey(key);
+        QSignalSpy finished(&job, &QKeychain::Job::finished);
+        job.start();
+        return finished.wait(60'000) && job.error() == QKeychain::NoError;
+    };
+    QKeychain::WritePasswordJob foreign(u"other"_s);
+    foreign.setBinaryData("theirs");
+    QVERIFY(run(foreign, name));
+    const auto cleanUp = qScopeGuard([&] {
+        QKeychain::DeletePasswordJob job(u"other"_s);
+        run(job, name);
+    });
+
+    KeychainKeyStore store;
+    QVERIFY(!QCoro::waitFor(store.read(name)).value());
+    QVERIFY(QCoro::waitFor(store.write(name, Secret("ours"_ba))));
+    QVERIFY(QCoro::waitFor(store.read(name)).value() == Secret("ours"_ba));
+    QKeychain::ReadPasswordJob ours(u"castello"_s);
+    QVERIFY(run(ours, test::kIsWindows ? u"castello/"_s + name : name)); // Linux keeps its names
+    if (test::kIsWindows) {
+        const auto tooLong = QCoro::waitFor(store.write(name, Secret(QByteArray(20'000, 'x'))));
+        QVERIFY(!tooLong && tooLong.error().message.contains(u"Credential Manager"));
+    }
+    QVERIFY(QCoro::waitFor(store.remove(name)));
+    QKeychain::ReadPasswordJob theirs(u"other"_s);
+    QVERIFY(run(theirs, name));
+    QCOMPARE(theirs.binaryData(), "theirs");
 }
 
 QTEST_GUILESS_MAIN(TestKeychain)

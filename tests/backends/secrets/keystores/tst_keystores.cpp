@@ -4,6 +4,7 @@
 #include "backends/secrets/encryptedfile.h"
 #include "backends/secrets/keystores/environmentkeystore.h"
 #include "backends/secrets/keystores/passphrasekeystore.h"
+#include "tests/support/platform.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -111,8 +112,7 @@ void TestKeyStores::passphraseFileIsAgeAndPrivate()
     const auto text = decryptWithPassphrase(file, Secret("open sesame"_ba));
     QVERIFY(text.has_value());
     QVERIFY(text->reveal().contains("proxmox: "));
-    QCOMPARE(
-        QFile::permissions(m_path) & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
+    QVERIFY(test::isPrivateFile(m_path));
 
     // Nothing else was left behind, and nothing in clear.
     QDirIterator files(m_folder->path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);

@@ -3,15 +3,13 @@
 #include "backends/secrets/pki/talosbundle.h"
 #include "backends/secrets/sops/bundlefile.h"
 #include "backends/secrets/sops/sops.h"
+#include "tests/support/filesizelimit.h"
 
 #include <QDirIterator>
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimeZone>
-
-#include <csignal>
-#include <sys/resource.h>
 
 namespace tst_bundlefile {
 
@@ -27,25 +25,6 @@ QByteArray readAll(const QString &path)
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
-
-/// While it lives, no file may grow beyond `bytes`: a disk that is full.
-class FileSizeLimit
-{
-public:
-    explicit FileSizeLimit(rlim_t bytes)
-    {
-        std::signal(SIGXFSZ, SIG_IGN);
-        getrlimit(RLIMIT_FSIZE, &m_before);
-        const rlimit limit {bytes, m_before.rlim_max};
-        setrlimit(RLIMIT_FSIZE, &limit);
-    }
-    FileSizeLimit(const FileSizeLimit &) = delete;
-    FileSizeLimit &operator=(const FileSizeLimit &) = delete;
-    ~FileSizeLimit() { setrlimit(RLIMIT_FSIZE, &m_before); }
-
-private:
-    rlimit m_before {};
-};
 
 } // namespace
 
@@ -150,10 +129,11 @@ void TestBundleFile::namesWhatIsMissing()
 
 void TestBundleFile::fullDiskLeavesNothing()
 {
+    CASTELLO_REQUIRE_FILE_SIZE_LIMIT();
     QVERIFY(QDir(m_folder->path()).mkpath(u"talos"_s));
     Result<void> written;
     {
-        const FileSizeLimit limit(1000);
+        const test::FileSizeLimit limit(1000);
         written = createBundleFile(m_path, m_bundle, {m_identity.recipient()}, kNow);
     }
     QVERIFY(!written.has_value());

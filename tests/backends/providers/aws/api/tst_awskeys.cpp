@@ -6,6 +6,7 @@
 #include "tests/support/await.h"
 #include "tests/support/files.h"
 #include "tests/support/memorykeystore.h"
+#include "tests/support/platform.h"
 #include "tests/support/says.h"
 
 #include <QTemporaryDir>
@@ -160,9 +161,9 @@ private Q_SLOTS:
             ErrorCode::Conflict);
     }
 
-#ifdef Q_OS_UNIX
     void aProcessRunsWithoutAShellAndWithoutOurSecrets()
     {
+        CASTELLO_SKIP_ON_WINDOWS("the helper is a POSIX shell script");
         Desk desk;
         desk.environment.insert(u"CASTELLO_SECRET_X"_s, u"hidden"_s);
         desk.program("a helper", "secret=$#,$1,$2,$CASTELLO_SECRET_X\n" + kPrintKeys);
@@ -173,6 +174,7 @@ private Q_SLOTS:
 
     void otherProfilesGoThroughTheCliWhichAsksNoMetadata()
     {
+        CASTELLO_SKIP_ON_WINDOWS("the helper is a POSIX shell script");
         Desk desk;
         desk.environment.insert(u"AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"_s, u"/x"_s);
         desk.write(".aws/config", "[profile firm]\nsso_session = firm");
@@ -205,6 +207,7 @@ private Q_SLOTS:
 
     void aProcessThatFailsIsNotQuoted()
     {
+        CASTELLO_SKIP_ON_WINDOWS("the helper is a POSIX shell script");
         QFETCH(const QByteArray, script);
         const Desk desk;
         desk.program("helper", script);
@@ -216,6 +219,7 @@ private Q_SLOTS:
 
     void aProcessThatHangsIsEnded()
     {
+        CASTELLO_SKIP_ON_WINDOWS("the helper is a POSIX shell script");
         const Desk desk;
         desk.program("helper", "kill -STOP $$");
         const KeyCommand command {{u"helper"_s}};
@@ -226,7 +230,6 @@ private Q_SLOTS:
         stop.request_stop();
         QCOMPARE(codeOf(await(std::move(running))), ErrorCode::Cancelled);
     }
-#endif
 };
 
 QTEST_GUILESS_MAIN(TestAwsKeys)

@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+target_sources(castello_model PRIVATE
+    environment.cpp
+    files.cpp
+    windowsfiles.cpp
+)

@@ -1,0 +1,3 @@
+# SPDX-FileCopyrightText: 2026 The Castello developers
+# SPDX-License-Identifier: Apache-2.0
+castello_add_test(tst_files LINK castello_model)
