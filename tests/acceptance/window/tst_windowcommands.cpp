@@ -162,10 +162,11 @@ private Q_SLOTS:
         QVERIFY(await(askLab(labSocketPath(labFolder()),
             {{u"request"_s, u"drill"_s}, {u"kind"_s, u"lost-etcd"_s}, {u"vms"_s, vms}},
             {})));
+        // The quorum is already lost while the machine reboots, but recovery needs its answer.
         m_user->waitUntil(u"the control plane is back without etcd"_s, [this] {
             return std::ranges::any_of(
                 workspace().monitor.health()->troubles(), [](const HealthItem &item) {
-                    return item.kind == HealthKind::Etcd && item.state == HealthState::Failed;
+                    return item.name == u"controlplane-1/etcd" && item.reason == u"Preparing";
                 });
         });
         m_user->command(u"recover etcd"_s);
