@@ -5764,6 +5764,10 @@ Click to add it, or drag it onto the canvas.</source>
         <source>a value in typographic quotes</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a webAccess list that blocks HTTP-01 challenges</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -7031,6 +7035,14 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>refreshing…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deployed at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>May be deployed at %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11022,10 +11034,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>print what an administrator runs there to make a token with just the rights needed</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14845,14 +14853,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The AWS profile “%1” has no keys of its own; install version 2 of the AWS CLI, then run: aws sso login --profile %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The AWS CLI has no keys for the profile “%1”; log in, with single sign-on by: aws sso login --profile %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The keys of the AWS profile “%1” are incomplete or no keys; enter them again with: aws configure</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14902,10 +14902,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>AWS does not permit %1 here; if the object is protected against deletion, switch that off first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>These AWS keys may not do %1; allow it in the policy of their user or role.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -15085,14 +15081,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>the name of a network load balancer</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>ports 80 and 443 of that balancer, open to the internet; applications see its address, not the visitor&apos;s</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>lead home until you point them at the balancer, by CNAME</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -15324,10 +15312,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>the machines are made in the AWS account %1, as %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>this computer&apos;s clock is %1 seconds off AWS&apos;s, and certificates are made by it</source>
         <translation type="unfinished"></translation>
     </message>
@@ -15416,10 +15400,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>print the IAM policy that Castello needs at AWS</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>make the lab&apos;s AWS difficult: quota VCPUS, sold-out TYPE (or none), requests PER-SECOND</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -16982,10 +16962,6 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>On the internet: %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>On your network: %1.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -18008,6 +17984,229 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>Press Enter to close this window.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On the internet: %1. To limit who reaches them, set “webAccess” of the provider.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reachable only from %1: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access to ports 80 and 443 changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the running load balancer keeps its addresses, because AWS cannot change them. The new elasticIps take effect after a destroy and a deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s HelmRelease does not accept the PROXY protocol, so applications and allow-lists see the load balancer&apos;s private address instead of the visitor&apos;s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ports 80 and 443 of that balancer; Traefik gets the visitor&apos;s address through the PROXY protocol</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>add a CNAME record for the load balancer. Its name changes with each redeploy; set elasticIps for a fixed address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>add A records for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every Ingress becomes public, also those meant for your home network; list the networks that may reach ports 80 and 443</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n instance(s) with disks</source>
+        <translation>
+            <numerusform>%n instance with disks</numerusform>
+            <numerusform>%n instances with disks</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt cannot reach port 80, so HTTP-01 challenges fail; set components.certManager.challenge to a DNS provider</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The load balancer needs its own IPv4 address in each zone; list one Elastic IP for each of the zones %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Under full CPU load, CPU credits add up to $%2 a month</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>line %1: “%2” is missing or invalid</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>account %1, region %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>more than $%1 a month</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>about $%1 a month</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle may be deployed at “%1”, but %2 cannot be read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The castle is deployed at “%1” (%2) and costs %3 there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2. Restore it from Git, or delete it and check that the castle&apos;s region and credentials are those of the running cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set providers.%1.region back to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use credentials of account %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is deployed in %2, where it costs %3, but the castle and its credentials now address %4. %5 If that cluster no longer exists, delete %6</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Service %1 is of type ExternalName, which Traefik refuses without allowExternalNameServices</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s own 404 page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s HelmRelease is not ready, so the load balancer was left unchanged; deploy again when it is ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These hosts were not checked: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the hosts of Ingresses are checked before %1 is destroyed. HTTPRoutes, IngressRoutes and wildcard hosts are not checked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this plan is for %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To remove the whole cluster, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resources of %1 may exist in %2, and are charged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nothing that is charged exists in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These resources exist in %1, and cost %2: %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster is destroyed, but its record could not be updated: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in with: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The profile needs an MFA code, which Castello cannot ask for. Enter it in a terminal, and the AWS CLI keeps the session: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To see the reason, run: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The AWS profile “%1” has no keys of its own; install version 2 of the AWS CLI, which Castello asks for them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The AWS CLI returned no keys for the profile “%1”. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This AWS account may not create load balancers yet, which is common for new accounts. Ask AWS Support to enable them in %1, then deploy again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These AWS keys may not do %1; allow it in the policy of their user or role. “castello provider policy” prints all permissions that Castello needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS is verifying this account&apos;s first launch in %1. Wait for its e-mail, which can take up to four hours, then deploy again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The free plan of this AWS account does not include this instance type. Upgrade to the paid plan in the Billing console, or set the group&apos;s instanceType to t3.small or m7i-flex.large.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is off, because Traefik does not accept it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not an Elastic IP of this account in %2. Allocate one in the EC2 console, and write its address into elasticIps</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Elastic IP %1 is in use by %2. Disassociate it, or wait a few minutes if its load balancer was just deleted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AWS terminated the new instance %1, most likely because these credentials may not use the KMS key that encrypts the account&apos;s EBS volumes. Allow kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt* on that key, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the tags of the instance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not support UEFI, which the Talos AMI needs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>set the group&apos;s instanceType to a newer type, such as t3.large</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the AWS credentials belong to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>check the provider: on Proxmox VE the certificate, token, privileges and storages; at AWS the identity, quota and dry runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change the lab&apos;s AWS: account ID, restriction NAME (or none), quota VCPUS, sold-out TYPE (or none), requests PER-SECOND</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The credentials, the quota and the dry runs pass. Creating a load balancer has no dry run, and was not checked.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

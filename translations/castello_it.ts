@@ -5770,6 +5770,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>a value in typographic quotes</source>
         <translation>un valore tra virgolette tipografiche</translation>
     </message>
+    <message>
+        <source>a webAccess list that blocks HTTP-01 challenges</source>
+        <translation>un elenco webAccess che blocca le challenge HTTP-01</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -7043,6 +7047,14 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>refreshing…</source>
         <translation>aggiornamento…</translation>
+    </message>
+    <message>
+        <source>Deployed at %1: %2</source>
+        <translation>Distribuito su %1: %2</translation>
+    </message>
+    <message>
+        <source>May be deployed at %1</source>
+        <translation>Forse distribuito su %1</translation>
     </message>
 </context>
 <context>
@@ -11051,10 +11063,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>elimina quelle che questo castello non usa</translation>
     </message>
     <message>
-        <source>look at the castle&apos;s Proxmox servers: certificate, token, rights, storages</source>
-        <translation>controlla i server Proxmox del castello: certificato, token, permessi, storage</translation>
-    </message>
-    <message>
         <source>print what an administrator runs there to make a token with just the rights needed</source>
         <translation>stampa ciò che un amministratore esegue lì per creare un token con i soli permessi necessari</translation>
     </message>
@@ -14890,14 +14898,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Impossibile leggere %1; controlla a chi appartiene.</translation>
     </message>
     <message>
-        <source>The AWS profile “%1” has no keys of its own; install version 2 of the AWS CLI, then run: aws sso login --profile %2</source>
-        <translation>Il profilo AWS “%1” non ha chiavi proprie; installa la versione 2 della CLI di AWS, poi esegui: aws sso login --profile %2</translation>
-    </message>
-    <message>
-        <source>The AWS CLI has no keys for the profile “%1”; log in, with single sign-on by: aws sso login --profile %2</source>
-        <translation>La CLI di AWS non ha chiavi per il profilo “%1”; accedi, in caso di single sign-on con: aws sso login --profile %2</translation>
-    </message>
-    <message>
         <source>The keys of the AWS profile “%1” are incomplete or no keys; enter them again with: aws configure</source>
         <translation>Le chiavi del profilo AWS “%1” sono incomplete o non sono chiavi; inseriscile di nuovo con: aws configure</translation>
     </message>
@@ -14948,10 +14948,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>AWS does not permit %1 here; if the object is protected against deletion, switch that off first.</source>
         <translation>AWS qui non permette %1; se l’oggetto è protetto dall’eliminazione, disattiva prima la protezione.</translation>
-    </message>
-    <message>
-        <source>These AWS keys may not do %1; allow it in the policy of their user or role.</source>
-        <translation>Queste chiavi AWS non possono eseguire %1; consentilo nella policy del loro utente o ruolo.</translation>
     </message>
     <message>
         <source>AWS does not accept these keys; check them, and that the region %1 is enabled for the account.</source>
@@ -15135,14 +15131,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>left out: Services of type LoadBalancer, except the ingress, stay pending</source>
         <translation>omesso: i Service di tipo LoadBalancer, tranne l’ingress, restano in pending</translation>
-    </message>
-    <message>
-        <source>ports 80 and 443 of that balancer, open to the internet; applications see its address, not the visitor&apos;s</source>
-        <translation>le porte 80 e 443 di quel load balancer, aperte a internet; le applicazioni vedono il suo indirizzo, non quello del visitatore</translation>
-    </message>
-    <message>
-        <source>lead home until you point them at the balancer, by CNAME</source>
-        <translation>puntano alla rete di casa finché non li indirizzi al load balancer, con un CNAME</translation>
     </message>
     <message>
         <source>the APIs of Talos and Kubernetes are open to the internet, behind certificates; name your networks to narrow that</source>
@@ -15381,10 +15369,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>chiedine di più: aws service-quotas request-service-quota-increase --region %1 --service-code ec2 --quota-code %2 --desired-value %3</translation>
     </message>
     <message>
-        <source>the machines are made in the AWS account %1, as %2</source>
-        <translation>le macchine vengono create nell’account AWS %1, come %2</translation>
-    </message>
-    <message>
         <source>this computer&apos;s clock is %1 seconds off AWS&apos;s, and certificates are made by it</source>
         <translation>l’orologio di questo computer differisce di %1 secondi da quello di AWS, e i certificati si basano su di esso</translation>
     </message>
@@ -15474,10 +15458,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>print the IAM policy that Castello needs at AWS</source>
         <translation>stampa la policy IAM di cui Castello ha bisogno su AWS</translation>
-    </message>
-    <message>
-        <source>make the lab&apos;s AWS difficult: quota VCPUS, sold-out TYPE (or none), requests PER-SECOND</source>
-        <translation>simula problemi nell’AWS del lab: quota VCPUS, sold-out TYPE (o none), requests PER-SECOND</translation>
     </message>
     <message>
         <source>So it is until “castello lab reset”.</source>
@@ -17003,10 +16983,6 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <translation>Castello non modifica i tuoi record DNS né l&apos;inoltro delle porte.</translation>
     </message>
     <message>
-        <source>On the internet: %1.</source>
-        <translation>Su Internet: %1.</translation>
-    </message>
-    <message>
         <source>On your network: %1.</source>
         <translation>Nella tua rete: %1.</translation>
     </message>
@@ -18030,6 +18006,229 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>Press Enter to close this window.</source>
         <translation>Premi Invio per chiudere questa finestra.</translation>
+    </message>
+    <message>
+        <source>On the internet: %1. To limit who reaches them, set “webAccess” of the provider.</source>
+        <translation>Su internet: %1. Per limitare chi li raggiunge, imposta “webAccess” del provider.</translation>
+    </message>
+    <message>
+        <source>Reachable only from %1: %2.</source>
+        <translation>Raggiungibili solo da %1: %2.</translation>
+    </message>
+    <message>
+        <source>Access to ports 80 and 443 changes</source>
+        <translation>L&apos;accesso alle porte 80 e 443 cambia</translation>
+    </message>
+    <message>
+        <source>the running load balancer keeps its addresses, because AWS cannot change them. The new elasticIps take effect after a destroy and a deploy</source>
+        <translation>il load balancer attivo mantiene i suoi indirizzi, perché AWS non può cambiarli. I nuovi elasticIps valgono dopo una distruzione e un deploy</translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s HelmRelease does not accept the PROXY protocol, so applications and allow-lists see the load balancer&apos;s private address instead of the visitor&apos;s</source>
+        <translation>la HelmRelease di Traefik non accetta il protocollo PROXY, quindi applicazioni e allow-list vedono l&apos;indirizzo privato del load balancer invece di quello del visitatore</translation>
+    </message>
+    <message>
+        <source>ports 80 and 443 of that balancer; Traefik gets the visitor&apos;s address through the PROXY protocol</source>
+        <translation>le porte 80 e 443 di quel load balancer; Traefik riceve l&apos;indirizzo del visitatore tramite il protocollo PROXY</translation>
+    </message>
+    <message>
+        <source>add a CNAME record for the load balancer. Its name changes with each redeploy; set elasticIps for a fixed address</source>
+        <translation>aggiungi un record CNAME per il load balancer. Il suo nome cambia ogni volta che viene ricreato; imposta elasticIps per un indirizzo fisso</translation>
+    </message>
+    <message>
+        <source>add A records for %1</source>
+        <translation>aggiungi record A per %1</translation>
+    </message>
+    <message>
+        <source>every Ingress becomes public, also those meant for your home network; list the networks that may reach ports 80 and 443</source>
+        <translation>ogni Ingress diventa pubblico, anche quelli pensati per la rete di casa; elenca le reti che possono raggiungere le porte 80 e 443</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n instance(s) with disks</source>
+        <translation>
+            <numerusform>%n istanza con dischi</numerusform>
+            <numerusform>%n istanze con dischi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Let&apos;s Encrypt cannot reach port 80, so HTTP-01 challenges fail; set components.certManager.challenge to a DNS provider</source>
+        <translation>Let&apos;s Encrypt non raggiunge la porta 80, quindi le challenge HTTP-01 falliscono; imposta components.certManager.challenge su un provider DNS</translation>
+    </message>
+    <message>
+        <source>The load balancer needs its own IPv4 address in each zone; list one Elastic IP for each of the zones %1</source>
+        <translation>Il load balancer richiede un proprio indirizzo IPv4 in ogni zona; elenca un Elastic IP per ciascuna delle zone %1</translation>
+    </message>
+    <message>
+        <source>%1. Under full CPU load, CPU credits add up to $%2 a month</source>
+        <translation>%1. A pieno carico, i crediti CPU aggiungono fino a $%2 al mese</translation>
+    </message>
+    <message>
+        <source>line %1: “%2” is missing or invalid</source>
+        <translation>riga %1: “%2” manca o non è valido</translation>
+    </message>
+    <message>
+        <source>account %1, region %2</source>
+        <translation>account %1, regione %2</translation>
+    </message>
+    <message>
+        <source>more than $%1 a month</source>
+        <translation>più di $%1 al mese</translation>
+    </message>
+    <message>
+        <source>about $%1 a month</source>
+        <translation>circa $%1 al mese</translation>
+    </message>
+    <message>
+        <source>The castle may be deployed at “%1”, but %2 cannot be read.</source>
+        <translation>Il castello potrebbe essere distribuito su “%1”, ma %2 non è leggibile.</translation>
+    </message>
+    <message>
+        <source>The castle is deployed at “%1” (%2) and costs %3 there.</source>
+        <translation>Il castello è distribuito su “%1” (%2), dove costa %3.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2. Restore it from Git, or delete it and check that the castle&apos;s region and credentials are those of the running cluster</source>
+        <translation>%1 non è leggibile: %2. Ripristinalo da Git, oppure eliminalo e verifica che la regione e le credenziali del castello siano quelle del cluster attivo</translation>
+    </message>
+    <message>
+        <source>Set providers.%1.region back to %2.</source>
+        <translation>Reimposta providers.%1.region a %2.</translation>
+    </message>
+    <message>
+        <source>Use credentials of account %1.</source>
+        <translation>Usa credenziali dell&apos;account %1.</translation>
+    </message>
+    <message>
+        <source>%1 is deployed in %2, where it costs %3, but the castle and its credentials now address %4. %5 If that cluster no longer exists, delete %6</source>
+        <translation>%1 è distribuito in %2, dove costa %3, ma il castello e le sue credenziali ora indicano %4. %5 Se quel cluster non esiste più, elimina %6</translation>
+    </message>
+    <message>
+        <source>the Service %1 is of type ExternalName, which Traefik refuses without allowExternalNameServices</source>
+        <translation>il Service %1 è di tipo ExternalName, che Traefik rifiuta senza allowExternalNameServices</translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s own 404 page</source>
+        <translation>la pagina 404 di Traefik</translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s HelmRelease is not ready, so the load balancer was left unchanged; deploy again when it is ready</source>
+        <translation>la HelmRelease di Traefik non è pronta, quindi il load balancer non è stato modificato; ripeti il deploy quando è pronta</translation>
+    </message>
+    <message>
+        <source>These hosts were not checked: %1</source>
+        <translation>Questi host non sono stati verificati: %1</translation>
+    </message>
+    <message>
+        <source>Only the hosts of Ingresses are checked before %1 is destroyed. HTTPRoutes, IngressRoutes and wildcard hosts are not checked.</source>
+        <translation>Prima di distruggere %1 vengono verificati solo gli host degli Ingress. HTTPRoute, IngressRoute e host con wildcard non vengono verificati.</translation>
+    </message>
+    <message>
+        <source>this plan is for %1</source>
+        <translation>questo piano è per %1</translation>
+    </message>
+    <message>
+        <source>To remove the whole cluster, run</source>
+        <translation>Per rimuovere l&apos;intero cluster, esegui</translation>
+    </message>
+    <message>
+        <source>Resources of %1 may exist in %2, and are charged.</source>
+        <translation>In %2 potrebbero esistere risorse di %1, che sono a pagamento.</translation>
+    </message>
+    <message>
+        <source>Nothing that is charged exists in %1.</source>
+        <translation>In %1 non esiste nulla a pagamento.</translation>
+    </message>
+    <message>
+        <source>These resources exist in %1, and cost %2: %3.</source>
+        <translation>Queste risorse esistono in %1 e costano %2: %3.</translation>
+    </message>
+    <message>
+        <source>The cluster is destroyed, but its record could not be updated: %1</source>
+        <translation>Il cluster è distrutto, ma non è stato possibile aggiornare il suo record: %1</translation>
+    </message>
+    <message>
+        <source>Sign in with: %1</source>
+        <translation>Accedi con: %1</translation>
+    </message>
+    <message>
+        <source>The profile needs an MFA code, which Castello cannot ask for. Enter it in a terminal, and the AWS CLI keeps the session: %1</source>
+        <translation>Il profilo richiede un codice MFA, che Castello non può chiedere. Inseriscilo in un terminale, e la AWS CLI conserva la sessione: %1</translation>
+    </message>
+    <message>
+        <source>To see the reason, run: %1</source>
+        <translation>Per vedere il motivo, esegui: %1</translation>
+    </message>
+    <message>
+        <source>The AWS profile “%1” has no keys of its own; install version 2 of the AWS CLI, which Castello asks for them.</source>
+        <translation>Il profilo AWS “%1” non ha chiavi proprie; installa la versione 2 della AWS CLI, a cui Castello le chiede.</translation>
+    </message>
+    <message>
+        <source>The AWS CLI returned no keys for the profile “%1”. %2</source>
+        <translation>La AWS CLI non ha restituito chiavi per il profilo “%1”. %2</translation>
+    </message>
+    <message>
+        <source>This AWS account may not create load balancers yet, which is common for new accounts. Ask AWS Support to enable them in %1, then deploy again.</source>
+        <translation>Questo account AWS non può ancora creare load balancer, come accade spesso ai nuovi account. Chiedi al supporto AWS di abilitarli in %1, poi ripeti il deploy.</translation>
+    </message>
+    <message>
+        <source>These AWS keys may not do %1; allow it in the policy of their user or role. “castello provider policy” prints all permissions that Castello needs.</source>
+        <translation>Queste chiavi AWS non possono eseguire %1; consentilo nella policy del loro utente o ruolo. “castello provider policy” stampa tutti i permessi che servono a Castello.</translation>
+    </message>
+    <message>
+        <source>AWS is verifying this account&apos;s first launch in %1. Wait for its e-mail, which can take up to four hours, then deploy again.</source>
+        <translation>AWS sta verificando il primo avvio di questo account in %1. Attendi la sua e-mail, che può richiedere fino a quattro ore, poi ripeti il deploy.</translation>
+    </message>
+    <message>
+        <source>The free plan of this AWS account does not include this instance type. Upgrade to the paid plan in the Billing console, or set the group&apos;s instanceType to t3.small or m7i-flex.large.</source>
+        <translation>Il piano gratuito di questo account AWS non include questo tipo di istanza. Passa al piano a pagamento nella console Billing, oppure imposta instanceType del gruppo a t3.small o m7i-flex.large.</translation>
+    </message>
+    <message>
+        <source>is on</source>
+        <translation>è attivo</translation>
+    </message>
+    <message>
+        <source>is off, because Traefik does not accept it</source>
+        <translation>è disattivato, perché Traefik non lo accetta</translation>
+    </message>
+    <message>
+        <source>%1 is not an Elastic IP of this account in %2. Allocate one in the EC2 console, and write its address into elasticIps</source>
+        <translation>%1 non è un Elastic IP di questo account in %2. Allocane uno nella console EC2 e scrivi il suo indirizzo in elasticIps</translation>
+    </message>
+    <message>
+        <source>the Elastic IP %1 is in use by %2. Disassociate it, or wait a few minutes if its load balancer was just deleted</source>
+        <translation>l&apos;Elastic IP %1 è usato da %2. Dissocialo, oppure attendi qualche minuto se il suo load balancer è appena stato eliminato</translation>
+    </message>
+    <message>
+        <source>AWS terminated the new instance %1, most likely because these credentials may not use the KMS key that encrypts the account&apos;s EBS volumes. Allow kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt* on that key, then deploy again</source>
+        <translation>AWS ha terminato la nuova istanza %1, molto probabilmente perché queste credenziali non possono usare la chiave KMS che cifra i volumi EBS dell&apos;account. Consenti kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext e kms:ReEncrypt* su quella chiave, poi ripeti il deploy</translation>
+    </message>
+    <message>
+        <source>the tags of the instance</source>
+        <translation>i tag dell&apos;istanza</translation>
+    </message>
+    <message>
+        <source>%1 does not support UEFI, which the Talos AMI needs</source>
+        <translation>%1 non supporta UEFI, che l&apos;AMI di Talos richiede</translation>
+    </message>
+    <message>
+        <source>set the group&apos;s instanceType to a newer type, such as t3.large</source>
+        <translation>imposta instanceType del gruppo a un tipo più recente, come t3.large</translation>
+    </message>
+    <message>
+        <source>the AWS credentials belong to %1</source>
+        <translation>le credenziali AWS appartengono a %1</translation>
+    </message>
+    <message>
+        <source>check the provider: on Proxmox VE the certificate, token, privileges and storages; at AWS the identity, quota and dry runs</source>
+        <translation>verifica il provider: su Proxmox VE certificato, token, privilegi e storage; su AWS identità, quota e dry run</translation>
+    </message>
+    <message>
+        <source>change the lab&apos;s AWS: account ID, restriction NAME (or none), quota VCPUS, sold-out TYPE (or none), requests PER-SECOND</source>
+        <translation>modifica l&apos;AWS del laboratorio: account ID, restriction NOME (o none), quota VCPU, sold-out TIPO (o none), requests AL-SECONDO</translation>
+    </message>
+    <message>
+        <source>The credentials, the quota and the dry runs pass. Creating a load balancer has no dry run, and was not checked.</source>
+        <translation>Le credenziali, la quota e i dry run sono a posto. La creazione di un load balancer non ha un dry run e non è stata verificata.</translation>
     </message>
 </context>
 <context>

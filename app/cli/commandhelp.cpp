@@ -242,8 +242,9 @@ QList<CommandHelp> makeCommandHelp()
             1},
         {u"provider check"_s,
             u"FILE"_s,
-            Text::tr("look at the castle's Proxmox servers: certificate, token, rights, storages"),
-            {u"keys"_s, u"json"_s},
+            Text::tr("check the provider: on Proxmox VE the certificate, token, privileges and "
+                     "storages; at AWS the identity, quota and dry runs"),
+            site,
             1,
             1},
         {u"provider policy"_s,
@@ -383,8 +384,8 @@ QList<CommandHelp> makeCommandHelp()
             std::numeric_limits<int>::max()},
         {u"lab aws"_s,
             u"HABIT VALUE"_s,
-            Text::tr("make the lab's AWS difficult: quota VCPUS, sold-out TYPE (or none), requests "
-                     "PER-SECOND"),
+            Text::tr("change the lab's AWS: account ID, restriction NAME (or none), quota VCPUS, "
+                     "sold-out TYPE (or none), requests PER-SECOND"),
             none,
             2,
             2},

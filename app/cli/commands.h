@@ -5,6 +5,8 @@
 #include "app/cli/arguments.h"
 #include "app/cli/console.h"
 #include "backends/async/async.h"
+#include "model/base/diagnostic.h"
+#include "model/castle/castle.h"
 
 #include <stop_token>
 
@@ -54,6 +56,10 @@ namespace castello::cli {
 [[nodiscard]] Async<int> report(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> rehearse(
     Arguments arguments, const Console *console, std::stop_token stop);
+/// The part of `provider check` for the user's own servers: certificate, token, privileges,
+/// storages.
+[[nodiscard]] Async<QList<Diagnostic>> checkOwnServers(
+    Arguments arguments, Castle castle, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> providerCheck(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> providerCommands(

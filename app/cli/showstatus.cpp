@@ -3,6 +3,7 @@
 #include "app/cli/showstatus.h"
 
 #include "backends/engine/core/castleage.h"
+#include "backends/engine/core/deploymentrecord.h"
 #include "backends/engine/core/lease.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/upkeep/publishedversions.h"
@@ -223,6 +224,13 @@ void showStatus(const Console &console, const Cluster &cluster, const Target &ta
                 .arg(vm.vm.id, vm.vm.name, vm.vm.host.toString(), reason));
         disputed.append(QJsonObject {{u"vmid"_s, idToJson(vm.vm.id)}, {u"reason"_s, reason}});
     }
+    if (world.location) {
+        console.print(u"  "_s + toText(*world.location));
+    }
+    const QList<OtherDeployment> elsewhere = otherDeployments(site);
+    for (const OtherDeployment &other : elsewhere) {
+        console.print(other.toText());
+    }
     console.printJson({{u"castle"_s, site.castle.name},
         {u"lab"_s, target.isLab()},
         {u"livesUntil"_s, end ? end->toString(Qt::ISODate) : QJsonValue()},
@@ -230,6 +238,7 @@ void showStatus(const Console &console, const Cluster &cluster, const Target &ta
         {u"flux"_s, flux},
         {u"missing"_s, QJsonArray::fromStringList(missing)},
         {u"available"_s, available},
+        {u"elsewhere"_s, castello::toJson(elsewhere)},
         {u"disputed"_s, disputed}});
 }
 

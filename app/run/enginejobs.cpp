@@ -6,6 +6,7 @@
 #include "backends/async/clock.h"
 #include "backends/async/deadline.h"
 #include "backends/engine/core/castleage.h"
+#include "backends/engine/core/deploymentrecord.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/observation/observer.h"
 #include "backends/engine/workflow/deployworkflow.h"
@@ -82,7 +83,8 @@ WorldView viewOf(const Cluster &cluster)
         QDateTime::currentDateTimeUtc(),
         driftIn(cluster),
         bornAt(site, ownership),
-        site.speed};
+        site.speed,
+        otherDeployments(site)};
 }
 
 PlanResult resultOf(const PlannedWorld &planned)

@@ -38,6 +38,7 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     , m_workspace(workspace)
 
     , m_world(makeLabel(u"worldState"_s, this))
+    , m_elsewhere(makeLabel(u"deployedElsewhere"_s, this))
     , m_plan(makeLabel(u"planState"_s, this))
     , m_health(new QPushButton(this))
     , m_problems(new QPushButton(this))
@@ -52,6 +53,7 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     m_problems->setToolTip(tr("Shows the problems"));
     addWidget(m_health);
     addWidget(m_world, 1);
+    addPermanentWidget(m_elsewhere);
     addPermanentWidget(m_plan);
     addPermanentWidget(m_problems);
     connect(m_health, &QPushButton::clicked, this, &StatusLine::healthClicked);
@@ -138,6 +140,26 @@ void StatusLine::showWorld()
     const HealthModel &health = *m_workspace->monitor.health();
     const QStringList machines {tr("%1: %2", "place: how it stands").arg(place, state)};
     m_world->setText((machines + healthPhrases(health.items(), health.now())).join(u"  ·  "));
+    showElsewhere(view ? view->elsewhere : QList<OtherDeployment>());
+}
+
+void StatusLine::showElsewhere(const QList<OtherDeployment> &others)
+{
+    QStringList phrases;
+    QStringList sentences;
+    for (const OtherDeployment &other : others) {
+        const auto &known = other.deployment;
+        phrases << (known
+                ? tr("Deployed at %1: %2")
+                      .arg(other.provider,
+                          monthlyCostText(known->dollarsPerMonth, known->hasUnknownPrices))
+                : tr("May be deployed at %1").arg(other.provider));
+        sentences << other.toText();
+    }
+    m_elsewhere->setText(phrases.join(u"  ·  "));
+    m_elsewhere->setToolTip(Qt::convertFromPlainText(sentences.join(u'\n'), Qt::WhiteSpaceNormal));
+    m_elsewhere->setAccessibleDescription(sentences.join(u' '));
+    m_elsewhere->setVisible(!others.isEmpty());
 }
 
 void StatusLine::showPlan()

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/workspace.h"
+#include "model/providers/clouddeployment.h"
 
 #include <QStatusBar>
 
@@ -29,6 +30,7 @@ Q_SIGNALS:
 
 private:
     void showWorld();
+    void showElsewhere(const QList<OtherDeployment> &others);
     void showPlan();
     void showProblems();
     void showHealth();
@@ -36,6 +38,7 @@ private:
     Workspace *m_workspace;
 
     QLabel *m_world;
+    QLabel *m_elsewhere;
     QLabel *m_plan;
     QPushButton *m_health;
     QPushButton *m_problems;

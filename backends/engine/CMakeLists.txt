@@ -5,6 +5,7 @@ target_sources(castello_engine PRIVATE
     core/castleage.cpp
     core/cluster.cpp
     core/clusteraccess.cpp
+    core/deploymentrecord.cpp
     core/filewriter.cpp
     core/folders.cpp
     core/generatedfolder.cpp
@@ -13,6 +14,7 @@ target_sources(castello_engine PRIVATE
     core/locate.cpp
     core/machinenetwork.cpp
     core/site.cpp
+    core/traefikrelease.cpp
     core/verdict.cpp
     core/waits.cpp
     etcd/etcdbackups.cpp
@@ -105,6 +107,7 @@ target_sources(castello_engine PRIVATE
     volumes/volumeobserver.cpp
     volumes/volumesteps.cpp
     workflow/deployedsnapshot.cpp
+    workflow/cloudcosts.cpp
     workflow/deployworkflow.cpp
     workflow/engine.cpp
     workflow/executor.cpp

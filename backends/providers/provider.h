@@ -33,6 +33,8 @@ struct StepOrder : Step
     /// Of ShutDownVm, to be awaited right before each call for it: until etcd can do without the
     /// machine.
     std::function<Async<void>()> beforeShutdown {};
+    /// Asks whether the running ingress controller accepts the PROXY protocol.
+    std::function<Async<bool>()> acceptsProxyProtocol {};
     /// Null when the castle does not ask for it any more.
     [[nodiscard]] const Machine *wantedMachine() const { return wanted ? &*wanted : nullptr; }
 };
@@ -76,6 +78,7 @@ struct ProviderWorld
     QStringList resources {};
     QString endpoint {};
     QList<HostRef> hostsReceivingImage {};
+    std::optional<CloudLocation> location {};
 };
 
 /// What a provider did.

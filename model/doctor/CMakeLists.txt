@@ -8,4 +8,5 @@ target_sources(castello_model PRIVATE
     fluxunits.cpp
     helmfiles.cpp
     knowncharts.cpp
+    routedhosts.cpp
 )

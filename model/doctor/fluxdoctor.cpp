@@ -6,6 +6,7 @@
 #include "model/doctor/fluxchecks.h"
 #include "model/doctor/fluxneeds.h"
 #include "model/doctor/helmfiles.h"
+#include "model/doctor/routedhosts.h"
 
 #include <algorithm>
 
@@ -131,7 +132,12 @@ FluxExamination examineFlux(const QMap<QString, QByteArray> &files, const QStrin
         if (!unit.isRelease && unit.isOpaque && !unit.chart) {
             found.unread.append(unit.name);
         }
+        for (const Manifest &manifest : unit.content.manifests) {
+            found.hostNames += routedHosts(manifest.object);
+        }
     }
+    found.hostNames.sort();
+    found.hostNames.removeDuplicates();
     const FluxOrdering order(units, dependenciesOf(units));
     found.findings = checkReferences(units) + checkCycles(units, order);
     if (order.cycles().isEmpty()) {

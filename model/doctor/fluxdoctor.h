@@ -37,6 +37,7 @@ struct FluxExamination
     QStringList unread; ///< Kustomizations whose objects lie elsewhere
     QList<FluxFinding> findings; ///< the gravest first
     QList<FluxForecast> forecasts; ///< the latest first; none where there is a cycle
+    QStringList hostNames; ///< of its Ingresses and routes, sorted; not those that charts create
 };
 
 /// `files` by path; `folder`: one of clusterFolders (fluxunits.h).

@@ -5,6 +5,7 @@
 #include "model/health/healthitem.h"
 #include "model/plan/ownership.h"
 #include "model/plan/runevent.h"
+#include "model/providers/clouddeployment.h"
 
 #include <QHash>
 
@@ -44,6 +45,7 @@ struct WorldView
     QMap<MachineId, QList<AttributeChange>> drift {};
     std::optional<QDateTime> bornAt {}; ///< since when the castle is there, by our clock
     double speed = 1; ///< how much faster than life time goes there
+    QList<OtherDeployment> elsewhere {};
     friend bool operator==(const WorldView &, const WorldView &) = default;
 };
 

@@ -243,7 +243,19 @@ struct ObservedGitOps
     QList<Diagnostic> findings {};
     QList<FluxForecast> forecasts {};
     QList<RemovedApiUse> removedApis {}; ///< that the castle's Kubernetes lacks
+    QStringList hostNames {}; ///< of the Ingresses and routes in the repository, as it will be
+    /// Whether the running Traefik accepts the PROXY protocol; nothing = not known. Asked only
+    /// behind a provider's load balancer.
+    std::optional<bool> acceptsProxyProtocol {};
     friend bool operator==(const ObservedGitOps &, const ObservedGitOps &) = default;
+};
+
+/// The account and region that a cloud provider's credentials and settings address.
+struct CloudLocation
+{
+    QString account;
+    QString region;
+    friend bool operator==(const CloudLocation &, const CloudLocation &) = default;
 };
 
 struct ObservedWorld
@@ -274,6 +286,7 @@ struct ObservedWorld
     QMap<QString, QStringList> resources;
     /// Where the castle's own balancer is reached; empty = it has none.
     QString endpoint {};
+    std::optional<CloudLocation> location {}; ///< only of a cloud deployment
     QList<ObservedTask> tasks; ///< oldest first; not all, where the token may not see them
     QList<RemovedApiUse> removedApis {}; ///< asked only before an upgrade of Kubernetes
     ObservedVolumes volumes {}; ///< asked only for a plan

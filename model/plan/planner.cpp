@@ -168,6 +168,9 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
         return std::unexpected(std::move(upgrades).error());
     }
     addGitOps(draft);
+    for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
+        kindOf(provider).planner.addAfterWorkloads(draft, key);
+    }
     addKeeping(draft);
     addRestores(draft);
     addMachineChanges(draft);

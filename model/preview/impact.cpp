@@ -170,6 +170,40 @@ QStringList entriesOf(const Castle &castle)
     return entries;
 }
 
+QStringList webAccessOf(const Castle &castle)
+{
+    return portingOf(castle).topology(castle).webAccess;
+}
+
+/// Whether the plan changes who reaches the ingress of a running cloud deployment.
+bool changesWebAccess(const Plan &plan, const ImpactBasis &basis)
+{
+    const Castle &castle = basis.castle;
+    const auto isOpen = [](const Castle &it) {
+        return it.components.traefik && !it.components.traefik->isBehindTunnel;
+    };
+    const auto isOfCluster
+        = [](const Step &step) { return step.kind == StepKind::CreateResource && !step.machine; };
+    if (!castle.replica || !isOpen(castle) || std::ranges::none_of(plan.steps, isOfCluster)) {
+        return false;
+    }
+    return !basis.deployed || !basis.deployed->replica || !isOpen(*basis.deployed)
+        || webAccessOf(*basis.deployed) != webAccessOf(castle);
+}
+
+QString reachSentence(const Castle &castle, const QStringList &entries)
+{
+    if (!castle.replica) {
+        return Text::tr("On your network: %1.").arg(entries.join(u", "));
+    }
+    const QStringList networks = webAccessOf(castle);
+    return networks.isEmpty()
+        ? Text::tr(
+              "On the internet: %1. To limit who reaches them, set “webAccess” of the provider.")
+              .arg(entries.join(u", "))
+        : Text::tr("Reachable only from %1: %2.").arg(networks.join(u", "), entries.join(u", "));
+}
+
 Impact exposureImpact(const Plan &plan, const ImpactBasis &basis)
 {
     const Castle &castle = basis.castle;
@@ -181,21 +215,24 @@ Impact exposureImpact(const Plan &plan, const ImpactBasis &basis)
     }
     const bool isNew = hasStep(plan, StepKind::Bootstrap);
     const bool pushes = hasStep(plan, StepKind::PushWorkloads);
-    QStringList added = isNew || (pushes && basis.deployed) ? entriesOf(castle) : QStringList();
-    if (!isNew && basis.deployed) {
+    const bool isReopened = !isNew && changesWebAccess(plan, basis);
+    QStringList added;
+    if (isNew || isReopened) {
+        added = basis.hostNames + entriesOf(castle);
+        added.removeDuplicates();
+    } else if (pushes && basis.deployed) {
+        added = entriesOf(castle);
         added.removeIf([before = entriesOf(*basis.deployed)](
                            const QString &entry) { return before.contains(entry); });
     }
     QStringList sentences;
     if (!added.isEmpty()) {
-        sentences << (castle.replica ? Text::tr("On the internet: %1.")
-                                     : Text::tr("On your network: %1."))
-                         .arg(added.join(u", "));
+        sentences << reachSentence(castle, added);
     }
     if (pushes && !isNew && !basis.deployed) {
         sentences << Text::tr("This computer has no record of the last deploy to compare with.");
     }
-    const QStringList charts = isNew
+    const QStringList charts = isNew || isReopened
         ? castle.charts.keys()
         : chartsWith(plan, castle, {FileChange::Kind::Added, FileChange::Kind::Changed});
     if (!charts.isEmpty()) {
@@ -212,7 +249,8 @@ Impact exposureImpact(const Plan &plan, const ImpactBasis &basis)
     if (!added.isEmpty()) {
         return {Topic::Exposure,
             Level::Caution,
-            Text::tr("%n new endpoint(s)", nullptr, int(added.size())),
+            isReopened ? Text::tr("Access to ports 80 and 443 changes")
+                       : Text::tr("%n new endpoint(s)", nullptr, int(added.size())),
             sentences.join(u' ')};
     }
     if (!sentences.isEmpty()) {

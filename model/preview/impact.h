@@ -31,6 +31,7 @@ struct ImpactBasis
     Castle castle {}; ///< at the target
     std::optional<Castle> deployed {}; ///< the same at the last deploy; nothing = not known
     bool areVolumesKnown = true; ///< false if Longhorn may hold data and did not answer
+    QStringList hostNames {}; ///< of the Ingresses and routes in the workloads repository
 };
 
 /// One answer for each topic, in the order of Impact::Topic.

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     porting.cpp
+    clouddeployment.cpp
     providerkind.cpp
 )
 add_subdirectory(proxmox)

@@ -6,6 +6,8 @@
 
 namespace castello {
 
+struct ObservedWorld;
+
 /// One castle file, and a cluster of it in each cloud that it names: docs/aws.md. What lives in a
 /// cloud is a castle of its own, made of the file's. It has the same id and machines, and another
 /// name, other secrets and other folders.
@@ -50,6 +52,15 @@ struct CloudTopology
     QMap<QString, QString> subnets {}; ///< CIDR by host
     QString balancer {}; ///< “Network Load Balancer”
     bool isApiPublic = false; ///< whether the balancer accepts API requests from any address
+    QStringList webAccess {}; ///< the networks that reach ports 80 and 443; empty = any address
+};
+
+/// The resources that exist at a cloud provider and are charged.
+struct CloudCharges
+{
+    QStringList resources {}; ///< translated; empty = nothing is charged
+    double dollarsPerHour = 0;
+    bool hasUnknownPrices = false; ///< dollarsPerHour leaves something out
 };
 
 /// ProviderKind::porting
@@ -63,6 +74,7 @@ struct Porting
     /// Rows and cost of what is its own affair.
     PortReport (*report)(const Castle &origin, const Castle &replica);
     CloudTopology (*topology)(const Castle &replica);
+    CloudCharges (*charges)(const Castle &replica, const ObservedWorld &world);
 };
 
 /// Keys of the providers that are clouds.

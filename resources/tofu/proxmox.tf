@@ -20,18 +20,17 @@ locals {
 
   images_on_@NAME@ = {
     for name, machine in local.on_@NAME@.machines : name => {
-      key     = "${machine.host}${machine.schematic == local.schematic ? "" : "/${substr(machine.schematic, 0, 12)}"}${machine.signed}"
-      host    = machine.host
-      content = local.installs_on_@NAME@[name] ? "iso" : "import"
-      ending  = "${machine.signed}.${local.installs_on_@NAME@[name] ? "iso" : "qcow2"}"
-      stem    = "${var.castle.name}-talos-${var.versions.talos}-${substr(machine.schematic, 0, 12)}"
-      folder  = "${trimsuffix(var.sources.image_factory, "/")}/image/${lookup(local.served_schematics, machine.schematic, machine.schematic)}/${var.versions.talos}"
+      key    = "${machine.host}${machine.schematic == local.schematic ? "" : "/${substr(machine.schematic, 0, 12)}"}${machine.signed}"
+      host   = machine.host
+      ending = "${machine.signed}.${local.installs_on_@NAME@[name] ? "iso" : "qcow2"}"
+      stem   = "${var.castle.name}-talos-${var.versions.talos}-${substr(machine.schematic, 0, 12)}"
+      folder = "${trimsuffix(var.sources.image_factory, "/")}/image/${lookup(local.served_schematics, machine.schematic, machine.schematic)}/${var.versions.talos}"
     }
   }
 
-  image_volumes_on_@NAME@ = {
+  disk_images_on_@NAME@ = {
     for name, image in local.images_on_@NAME@ :
-    name => "${local.on_@NAME@.server.storage.images}:${image.content}/${image.stem}${image.ending}"
+    name => "${local.on_@NAME@.server.storage.images}:import/tofu-${image.stem}${image.ending}"
   }
 }
 
@@ -53,20 +52,52 @@ locals {
   }
 }
 
-resource "proxmox_download_file" "@NAME@" {
+# Earlier exports kept one image for each host here. VMs may still use the ISOs, so the files stay.
+removed {
+  from = proxmox_download_file.@NAME@
+
+  lifecycle {
+    destroy = false
+  }
+}
+
+# A VM needs a disk image only while it is created. The name differs from those of Castello and of earlier exports,
+# because the provider does not wait for the deletion when it overwrites a file, and can then fail.
+resource "proxmox_download_file" "@NAME@_disk" {
   provider = proxmox.@NAME@
   for_each = {
     for name, image in local.images_on_@NAME@ : image.key => image...
-    if !local.on_@NAME@.clones && !contains(local.left_to_castello, name)
+    if !local.on_@NAME@.clones && !local.installs_on_@NAME@[name] && !contains(local.left_to_castello, name)
   }
 
   node_name           = each.value[0].host
   datastore_id        = local.on_@NAME@.server.storage.images
-  content_type        = each.value[0].content
-  file_name           = "${each.value[0].stem}${each.value[0].ending}"
+  content_type        = "import"
+  file_name           = "tofu-${each.value[0].stem}${each.value[0].ending}"
   url                 = "${each.value[0].folder}/nocloud-amd64${each.value[0].ending}"
   overwrite           = false # its name says what is in it
   overwrite_unmanaged = true  # one that an earlier state knew
+}
+
+# A VM does not start without the ISO in its drive, so each machine keeps its own for as long as it exists.
+resource "proxmox_download_file" "@NAME@_iso" {
+  provider = proxmox.@NAME@
+  for_each = {
+    for name, image in local.images_on_@NAME@ : name => image
+    if local.installs_on_@NAME@[name] && !contains(local.left_to_castello, name)
+  }
+
+  node_name           = each.value.host
+  datastore_id        = local.on_@NAME@.server.storage.images
+  content_type        = "iso"
+  file_name           = "${each.key}-${each.value.stem}${each.value.ending}"
+  url                 = "${each.value.folder}/nocloud-amd64${each.value.ending}"
+  overwrite           = false
+  overwrite_unmanaged = true
+
+  lifecycle {
+    ignore_changes = [datastore_id, file_name, url]
+  }
 }
 
 resource "proxmox_virtual_environment_vm" "@NAME@" {
@@ -112,7 +143,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
 
     content {
       interface = cdrom.value
-      file_id   = local.image_volumes_on_@NAME@[each.key]
+      file_id   = try(proxmox_download_file.@NAME@_iso[each.key].id, "none")
     }
   }
 
@@ -154,7 +185,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
   disk {
     interface    = "scsi0"
     datastore_id = each.value.storage
-    import_from  = local.on_@NAME@.clones || local.installs_on_@NAME@[each.key] ? null : local.image_volumes_on_@NAME@[each.key]
+    import_from  = local.on_@NAME@.clones || local.installs_on_@NAME@[each.key] ? null : local.disk_images_on_@NAME@[each.key]
     size         = max(ceil(each.value.system_disk / 1024), lookup(each.value.least_sizes, "scsi0", 0))
     discard      = "on"
     ssd          = true
@@ -250,7 +281,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
     type = "serial0"
   }
 
-  depends_on = [proxmox_download_file.@NAME@]
+  depends_on = [proxmox_download_file.@NAME@_disk]
 
   lifecycle {
     prevent_destroy = @PROTECTED@
@@ -270,6 +301,13 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
   }
 }
 
+# In OpenTofu 1.11, creating a VM that was deleted elsewhere triggers no replacement. Replacing this resource does.
+resource "terraform_data" "@NAME@_vm" {
+  for_each = { for name, vm in proxmox_virtual_environment_vm.@NAME@ : name => vm if !contains(local.left_to_castello, name) }
+
+  triggers_replace = each.value.id
+}
+
 resource "talos_machine_configuration_apply" "@NAME@" {
   for_each = { for name, machine in local.on_@NAME@.machines : name => machine if !contains(local.left_to_castello, name) }
 
@@ -278,7 +316,8 @@ resource "talos_machine_configuration_apply" "@NAME@" {
   machine_configuration_input_wo = ephemeral.talos_machine_configuration.machine[each.key].machine_configuration
 
   lifecycle {
-    replace_triggered_by = [proxmox_virtual_environment_vm.@NAME@[each.key].id] # made anew: without config
+    # A new VM has no config.
+    replace_triggered_by = [proxmox_virtual_environment_vm.@NAME@[each.key].id, terraform_data.@NAME@_vm[each.key]]
   }
 }
 

@@ -26,8 +26,19 @@ ephemeral "talos_machine_configuration" "machine" {
   ]))
 }
 
+locals {
+  bootstraps = length(setintersection(local.control_planes, local.left_to_castello)) == 0
+}
+
+# The id of a VM that is to be created is unknown in the plan. So this is replaced only when all control planes are new.
+resource "terraform_data" "cluster" {
+  count = local.bootstraps ? 1 : 0
+
+  triggers_replace = anytrue([for name in local.control_planes : merge(@VMS@)[name].id != ""]) ? null : "new"
+}
+
 resource "talos_machine_bootstrap" "cluster" {
-  count = length(setintersection(local.control_planes, local.left_to_castello)) == 0 ? 1 : 0
+  count = local.bootstraps ? 1 : 0
 
   node                    = local.machines[local.control_planes[0]].cards[0].address
   client_configuration_wo = ephemeral.talos_client_configuration.admin.client_configuration
@@ -35,6 +46,7 @@ resource "talos_machine_bootstrap" "cluster" {
   depends_on = [@CONFIGURED@]
 
   lifecycle {
-    ignore_changes = all # once in a cluster's life
+    ignore_changes       = all # once in a cluster's life
+    replace_triggered_by = [terraform_data.cluster[count.index]]
   }
 }

@@ -74,6 +74,19 @@ class BothSkies(SampleCase):
                       self.castello("logs", "nobody", *IN_THE_CLOUD, code=1).err)
         self.assertEqual(len({path.read_text() for path in self.bench.folder.rglob("talos/secrets.sops.yaml")}), 2)
 
+    def test_3_the_cloud_cluster_is_not_lost_from_sight(self):
+        where = "account 123456789012, region eu-central-1"
+        for command in ("status", "health"):
+            self.assertRegex(self.bench.run(command, self.castle, *on_lab()).out, rf"“cloud” \({where}\) and costs about \$\d+ a month")
+        self.assertIn(where, self.castello("plan", *IN_THE_CLOUD).out)
+        self.assertIn("dry runs pass", self.ok(self.bench.run("provider", "check", self.castle, *IN_THE_CLOUD)).out)
+        self.castello("set", "providers.cloud.region", "eu-west-1")
+        self.assertIn(f"is deployed in {where}", self.castello("destroy", "--yes", *IN_THE_CLOUD, code=1).err)
+        self.castello("set", "providers.cloud.region", "eu-central-1")
+        self.ok(self.bench.lab("aws", "account", "210987654321"))
+        self.assertIn(f"is deployed in {where}", self.castello("destroy", "--yes", *IN_THE_CLOUD, code=1).err)
+        self.ok(self.bench.lab("aws", "account", "123456789012"))
+
     def test_4_git_differs_in_what_the_report_lists(self):
         home, cloud = self.in_git("tazlab"), self.in_git("tazlab-cloud")
         different = sorted(path for path in home.keys() | cloud.keys() if home.get(path) != cloud.get(path))

@@ -60,8 +60,12 @@ class ExportTofu(SampleCase):
         self.assertIn("502", self.ok(self.bench.lab("exec", "--", sys.executable, "-c", THROUGH_THE_PROXY, "127.0.0.1"), 1).err)
         self.assertIn("is it installed", self.ok(self.bench.lab("exec", "--", "no-such-program"), 1).err)
 
-    def test_5_the_agent_tells_the_address(self):
-        self.assertIn("192.168.1.151", str(self.bench.api("/nodes/pve/qemu/400/agent/network-get-interfaces")))
+    def test_5_the_token_may_not_ask_the_guest_agent(self):
+        """The Proxmox provider would wait 15 minutes for an agent that does not answer."""
+        self.assertNotIn("GuestAgent", self.ok(self.bench.run("provider", "commands", self.castle, "--for", "tofu")).out)
+        with self.assertRaises(urllib.error.HTTPError) as refused:
+            self.bench.api("/nodes/pve/qemu/400/agent/network-get-interfaces")
+        self.assertEqual(refused.exception.code, 403)
 
     def test_6_paths_are_read_as_proxmox_reads_them(self):
         self.assertEqual(self.bench.api("/nodes/pve//qemu/400/config/")["name"], "controlplane-1")

@@ -22,6 +22,7 @@ castello_add_python_test(realflux/tst_realremoval FULL DEPENDS castello-fluxstat
 castello_add_python_test(talos/tst_talosctl FULL ${options})
 castello_add_python_test(tofu/tst_tofulife FULL ${options})
 castello_add_python_test(tofu/tst_tofulocals FULL ${options})
+castello_add_python_test(tofu/tst_tofuvms FULL ${options})
 
 castello_add_test_command(tst_fluxtypes FULL ${options}
     COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/fluxtypes/readmanifests.py ${CMAKE_SOURCE_DIR}/tests/data/generate)

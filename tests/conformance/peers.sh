@@ -77,7 +77,7 @@ conformance_here() {
         return
     fi
     if [ "${1:-}" = tofu ]; then
-        ctest --preset dev --parallel "$jobs" -R '^tst_(realtofu|tofulife|tofulocals)$' "${@:2}"
+        ctest --preset dev --parallel "$jobs" -R '^tst_(realtofu|tofulife|tofulocals|tofuvms)$' "${@:2}"
         return
     fi
     command -v sops >/dev/null || {

@@ -90,6 +90,7 @@ castello_add_fuzzer(fuzz_health LIBRARY castello_model INPUTS 20000
     SOURCES model/health/assess.cpp model/health/backuphealth.cpp model/health/castleevent.cpp model/health/fluxhealth.cpp model/health/healthitem.cpp
         model/health/healthreport.cpp model/health/loglines.cpp model/health/machinehealth.cpp model/health/observedcastle.cpp
         model/health/storagehealth.cpp model/health/upkeep.cpp model/health/usage.cpp model/health/workloadhealth.cpp model/health/workloads.cpp)
+castello_add_fuzzer(fuzz_deployment LIBRARY castello_model INPUTS 10000 SOURCES model/providers/clouddeployment.cpp)
 castello_add_fuzzer(fuzz_volumelist LIBRARY castello_model INPUTS 10000 SOURCES model/volumes/volumelist.cpp)
 castello_add_fuzzer(fuzz_clipboard LIBRARY castello_model INPUTS 2000 SOURCES model/document/clipboard.cpp SEEDS resources/samples)
 castello_add_fuzzer(fuzz_yamlblock LIBRARY castello_model INPUTS 3000 SOURCES model/document/yamlblock.cpp)

@@ -8,6 +8,8 @@
 #include "backends/engine/health/logreader.h"
 #include "model/base/text.h"
 
+#include <QJsonArray>
+
 namespace castello::cli {
 
 using namespace Qt::StringLiterals;
@@ -85,7 +87,14 @@ Async<int> health(Arguments arguments, const Console *console, std::stop_token s
             const QString time = news.report.time.toLocalTime().toString(u"HH:mm:ss "_s);
             console->print(isFirst ? news.summary : time + news.summary);
             showHealthItems(*console, items, news.report.time);
-            console->printJson(toJson(news.report));
+            QJsonObject json = toJson(news.report);
+            for (const OtherDeployment &other : news.elsewhere) {
+                console->print(other.toText());
+            }
+            if (isFirst) {
+                json.insert(u"elsewhere"_s, toJson(news.elsewhere));
+            }
+            console->printJson(json);
         }
         return news.report.items.isEmpty() || news.report.needsAttention() ? 2 : 0;
     };

@@ -1,4 +1,4 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
-target_sources(castello_app PRIVATE cli/policy.cpp iampolicy.cpp)
+target_sources(castello_app PRIVATE cli/policy.cpp)
 target_sources(castello_window PRIVATE window/credentialsdialog.cpp)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/core/locate.h"
 
+#include "backends/engine/core/deploymentrecord.h"
 #include "backends/engine/core/site.h"
 #include "backends/run/journal.h"
 #include "model/providers/providerkind.h"
@@ -24,6 +25,9 @@ void addProviderWorld(ObservedWorld &world, const QString &provider, const Provi
     world.templates += seen.templates;
     if (!seen.resources.isEmpty()) {
         world.resources.insert(provider, seen.resources);
+    }
+    if (seen.location) {
+        world.location = seen.location;
     }
     if (!seen.endpoint.isEmpty()) {
         world.endpoint = seen.endpoint;
@@ -66,6 +70,14 @@ ObservedWorld worldOf(const Site &site, const QMap<QString, ProviderWorld> &seen
     return world;
 }
 
+Async<ProviderWorld> observeProvider(
+    SitePointer site, QString key, LookOrder look, std::stop_token stop)
+{
+    const ProviderPointer provider = site->providers.value(key);
+    CASTELLO_CO_TRY(seen, provider->observe(look, stop));
+    co_return checkLocation(*site, seen, look.isQuick).transform([&seen] { return seen; });
+}
+
 Async<ObservedWorld> observeProviders(
     SitePointer site, std::optional<ObservedWorld> before, std::stop_token stop)
 {
@@ -73,10 +85,10 @@ Async<ObservedWorld> observeProviders(
     look.isQuick = before.has_value();
     look.facts = Journal::readOpenFacts(site->stateFolder);
     QMap<QString, ProviderWorld> worlds;
-    for (const auto &[key, provider] : site->providers.asKeyValueRange()) {
+    for (const QString &key : site->providers.keys()) {
         look.known = before ? before->vms : QList<ObservedVm>();
         look.known.removeIf([&key](const ObservedVm &vm) { return vm.host.provider != key; });
-        CASTELLO_CO_TRY(seen, provider->observe(look, stop));
+        CASTELLO_CO_TRY(seen, observeProvider(site, key, look, stop));
         worlds.insert(key, seen);
     }
     co_return worldOf(*site, worlds);

@@ -21,4 +21,8 @@ namespace castello {
 /// hasAssignedAddresses; then the site must have them. Errors: those of the providers.
 [[nodiscard]] Async<ClusterPointer> locate(SitePointer site, std::stop_token stop);
 
+/// Observes one provider. Errors: its own, and those of checkLocation.
+[[nodiscard]] Async<ProviderWorld> observeProvider(
+    SitePointer site, QString key, LookOrder look, std::stop_token stop);
+
 } // namespace castello

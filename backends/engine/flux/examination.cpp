@@ -25,6 +25,7 @@ void examineUpdate(const Site &site,
     seen.removedApis = findInFiles(apisRemovedBetween({}, site.castle.versions.kubernetes), *files);
     const FluxExamination found = examineFlux(*files, clusterFolder(site.castle));
     seen.forecasts = found.forecasts;
+    seen.hostNames = found.hostNames;
     for (const FluxFinding &finding : found.findings) {
         Diagnostic shown = finding.diagnostic;
         shown.severity = std::max(shown.severity, Severity::Warning);

@@ -3,6 +3,7 @@
 #include "backends/engine/flux/fluxstate.h"
 
 #include "backends/engine/core/site.h"
+#include "backends/engine/core/traefikrelease.h"
 #include "backends/engine/flux/certificates.h"
 #include "backends/engine/flux/examination.h"
 #include "backends/engine/flux/inventory.h"
@@ -12,6 +13,7 @@
 #include "model/generate/flux/environmentpatch.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/proxy.h"
+#include "model/providers/porting.h"
 #include "model/yaml/yamljson.h"
 #include "model/yaml/yamlreader.h"
 
@@ -147,6 +149,11 @@ Async<void> observeCluster(
                            || withProxy(cluster->castle, found) == found);
                });
            });
+    if (hasProviderBalancer(cluster->castle) && cluster->castle.components.traefik) {
+        CASTELLO_CO_TRY(traefik, readTraefikRelease(cluster, stop));
+        seen->acceptsProxyProtocol
+            = traefik.isSettled ? std::optional(traefik.acceptsProxyProtocol) : std::nullopt;
+    }
     if (!seen->isPushed) {
         CASTELLO_CO_CHECK(observeCharts(objects, seen, stop));
     }

@@ -45,8 +45,11 @@ QSet<QString> readyServices(const QList<QJsonObject> &endpointSlices)
 }
 
 /// `spec`: of the Service of that name; empty = there is none.
-QString faultOfBackend(
-    const QString &name, const QJsonValue &port, const QJsonObject &spec, bool isReady)
+QString faultOfBackend(const QString &name,
+    const QJsonValue &port,
+    const QJsonObject &spec,
+    bool isReady,
+    bool allowsExternalNames)
 {
     const auto isMeant = [&port](const QJsonValue &it) {
         return port[u"name"].isString() ? it[u"name"] == port[u"name"]
@@ -55,8 +58,12 @@ QString faultOfBackend(
     if (spec.isEmpty()) {
         return Text::tr("there is no Service %1").arg(name);
     }
-    if (spec[u"type"] == "ExternalName"_L1) { // which has no endpoints
-        return {};
+    // It has no endpoints. Source: Traefik v3, pkg/provider/kubernetes/ingress/kubernetes.go.
+    if (spec[u"type"] == "ExternalName"_L1) {
+        return allowsExternalNames ? QString()
+                                   : Text::tr("the Service %1 is of type ExternalName, which "
+                                              "Traefik refuses without allowExternalNameServices")
+                                         .arg(name);
     }
     if (std::ranges::none_of(spec[u"ports"].toArray(), isMeant)) {
         return Text::tr("the Service %1 lacks the port that the Ingress names").arg(name);
@@ -68,7 +75,8 @@ QString faultOfBackend(
 
 QMap<QString, IngressHost> ingressHosts(const QList<QJsonObject> &ingresses,
     const QList<QJsonObject> &services,
-    const QList<QJsonObject> &endpointSlices)
+    const QList<QJsonObject> &endpointSlices,
+    bool allowsExternalNames)
 {
     const QSet<QString> ready = readyServices(endpointSlices);
     QHash<QString, QJsonObject> specs;
@@ -85,8 +93,11 @@ QMap<QString, IngressHost> ingressHosts(const QList<QJsonObject> &ingresses,
         if (const QJsonValue backend = path[u"backend"][u"service"];
             backend.isObject() && host.fault.isEmpty()) {
             const QString name = inSpaceOf(ingress, backend[u"name"]);
-            host.fault
-                = faultOfBackend(name, backend[u"port"], specs.value(name), ready.contains(name));
+            host.fault = faultOfBackend(name,
+                backend[u"port"],
+                specs.value(name),
+                ready.contains(name),
+                allowsExternalNames);
         }
     };
     for (const QJsonObject &ingress : ingresses | std::views::filter(isForTraefik)) {

@@ -19,6 +19,7 @@ struct IngressHost
 /// By host. Not those of another controller or of cert-manager's solvers, and no wildcard.
 [[nodiscard]] QMap<QString, IngressHost> ingressHosts(const QList<QJsonObject> &ingresses,
     const QList<QJsonObject> &services,
-    const QList<QJsonObject> &endpointSlices);
+    const QList<QJsonObject> &endpointSlices,
+    bool allowsExternalNames = false);
 
 } // namespace castello

@@ -4,8 +4,10 @@
 
 #include "backends/async/lanes.h"
 #include "backends/engine/core/site.h"
+#include "backends/engine/core/traefikrelease.h"
 #include "backends/engine/flux/ingresshosts.h"
 #include "model/base/text.h"
+#include "model/doctor/routedhosts.h"
 #include "model/providers/porting.h"
 
 namespace castello {
@@ -35,7 +37,8 @@ Async<QString> ingressOf(ClusterPointer cluster, KubernetesObjects objects, std:
         .toString();
 }
 
-Async<QMap<QString, IngressHost>> readIngressHosts(KubernetesObjects objects, std::stop_token stop)
+Async<QMap<QString, IngressHost>> readIngressHosts(
+    ClusterPointer cluster, KubernetesObjects objects, std::stop_token stop)
 {
     const KubernetesRef ingress {u"networking.k8s.io/v1"_s, u"Ingress"_s};
     const KubernetesRef service {u"v1"_s, u"Service"_s};
@@ -43,41 +46,77 @@ Async<QMap<QString, IngressHost>> readIngressHosts(KubernetesObjects objects, st
     CASTELLO_CO_TRY(ingresses, objects.list(ingress, stop));
     CASTELLO_CO_TRY(services, objects.list(service, stop));
     CASTELLO_CO_TRY(slices, objects.list(slice, stop));
-    co_return ingressHosts(ingresses, services, slices);
+    CASTELLO_CO_TRY(traefik, readTraefikRelease(cluster, stop));
+    co_return ingressHosts(ingresses, services, slices, traefik.allowsExternalNames);
+}
+
+Async<QStringList> readUncheckedHosts(KubernetesObjects objects, std::stop_token stop)
+{
+    const QList<KubernetesRef> kinds {{u"networking.k8s.io/v1"_s, u"Ingress"_s},
+        {u"gateway.networking.k8s.io/v1"_s, u"HTTPRoute"_s},
+        {u"traefik.io/v1alpha1"_s, u"IngressRoute"_s}};
+    QStringList unchecked;
+    for (const KubernetesRef &kind : kinds) {
+        const auto listed = co_await objects.list(kind, stop);
+        if (!listed && listed.error().code != ErrorCode::NotFound) { // else its CRD is missing
+            co_return std::unexpected(listed.error());
+        }
+        for (QJsonObject object : listed.value_or(QList<QJsonObject>())) {
+            object.insert(u"kind", kind.kind); // the items of a list may lack it
+            for (const QString &host : routedHosts(object)) {
+                if (kind.kind != u"Ingress" || host.startsWith(u'*')) {
+                    unchecked.append(u"%1 (%2)"_s.arg(host, kind.kind));
+                }
+            }
+        }
+    }
+    unchecked.removeDuplicates();
+    co_return unchecked;
+}
+
+/// Without a router for the request, Traefik answers with Go's default page, “404 page not found”.
+/// An application that sends the same page cannot be told apart.
+bool isTraefiksNotFound(const HttpResponse &response)
+{
+    return response.status == 404 && response.header("Content-Length") == "19"
+        && response.header("Content-Type") == "text/plain; charset=utf-8";
 }
 
 /// Not GET, whose body may never end.
-Async<int> statusOfWebsite(
+Async<HttpResponse> askWebsite(
     std::shared_ptr<const HttpTransport> website, QString path, std::stop_token stop)
 {
     HttpRequest request;
     request.method = "HEAD";
     request.target = QUrl::toPercentEncoding(path, "/");
-    CASTELLO_CO_TRY(response, website->send(request, kWebsiteDeadline, stop));
-    co_return int(response.status);
+    co_return co_await website->send(request, kWebsiteDeadline, stop);
 }
 
-void addAnswer(WebsiteAnswers &answers, const QString &host, const Result<int> &status)
+void addAnswer(WebsiteAnswers &answers, const QString &host, const Result<HttpResponse> &response)
 {
     constexpr int kNotImplemented = 501; // said by one that knows no HEAD
-    if (status && (*status < 500 || *status == kNotImplemented)) {
+    if (response && isTraefiksNotFound(*response)) {
+        answers.failing.append(u"%1 (%2)"_s.arg(host, Text::tr("Traefik's own 404 page")));
+    } else if (response && (response->status < 500 || response->status == kNotImplemented)) {
         answers.answering.append(host);
-    } else if (status) {
-        answers.failing.append(u"%1 (HTTP %2)"_s.arg(host).arg(*status));
-    } else if (status.error().code == ErrorCode::PermissionDenied) {
+    } else if (response) {
+        answers.failing.append(u"%1 (HTTP %2)"_s.arg(host).arg(response->status));
+    } else if (response.error().code == ErrorCode::PermissionDenied) {
         answers.untrusted.append(host);
     } else {
         answers.failing.append(u"%1 (%2)"_s.arg(host, Text::tr("no answer")));
-        answers.detail = status.error().detail;
+        answers.detail = response.error().detail;
     }
 }
 
 Async<WebsiteAnswers> askWebsites(
     ClusterPointer cluster, KubernetesObjects objects, std::stop_token stop)
 {
-    CASTELLO_CO_TRY(hosts, readIngressHosts(objects, stop));
+    CASTELLO_CO_TRY(hosts, readIngressHosts(cluster, objects, stop));
     CASTELLO_CO_TRY(ingress, ingressOf(cluster, objects, stop));
     WebsiteAnswers answers {ingress};
+    CASTELLO_CO_TRY(unchecked, readUncheckedHosts(objects, stop));
+    answers.unchecked = unchecked;
     QStringList asked;
     for (const QString &name : hosts.keys()) {
         const QString fault = ingress.isEmpty()
@@ -87,10 +126,10 @@ Async<WebsiteAnswers> askWebsites(
                         : answers.failing.append(u"%1 (%2)"_s.arg(name, fault));
     }
     const auto ask = [&](const QString &host) {
-        return statusOfWebsite(
+        return askWebsite(
             cluster->site->network->website({ingress, 443}, host), hosts[host].path, stop);
     };
-    CASTELLO_CO_TRY(statuses, inLanes<int, QString>(asked, kWebsitesAtOnce, ask));
+    CASTELLO_CO_TRY(statuses, inLanes<HttpResponse, QString>(asked, kWebsitesAtOnce, ask));
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled, Text::tr("cancelled"));
     }

@@ -15,6 +15,8 @@ struct WebsiteAnswers
     /// trust: nothing was sent.
     QStringList untrusted {};
     QStringList failing {}; ///< each with its reason
+    /// The hosts of HTTPRoutes and IngressRoutes, and the wildcard hosts of Ingresses.
+    QStringList unchecked {};
     QString detail {}; ///< why the last of those that gave no answer gave none
 };
 

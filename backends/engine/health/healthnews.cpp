@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What lookout.h keeps over time: the providers' tasks, usage, and the news of each look.
 #include "backends/async/lanes.h"
+#include "backends/engine/core/deploymentrecord.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/health/lookout.h"
 #include "backends/kubernetes/kubernetesstreams.h"
@@ -140,6 +141,7 @@ Async<HealthNews> firstNews(LookoutPointer lookout, std::stop_token stop)
         lookout->records.keepReport(news.report);
     }
     news.changes = {news.report.items, {}};
+    news.elsewhere = otherDeployments(*lookout->site);
     news.usage = lookout->seen.usage;
     news.recordsTrouble = lookout->records.trouble();
     if (!news.recordsTrouble) {

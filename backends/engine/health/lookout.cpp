@@ -141,7 +141,7 @@ void takeAnswers(Lookout &lookout, const QList<InspectedMachine> &answers)
 Async<QMap<QString, Error>> askProviders(LookoutPointer lookout, std::stop_token stop)
 {
     QMap<QString, Error> troubles;
-    for (const auto &[key, provider] : lookout->site->providers.asKeyValueRange()) {
+    for (const QString &key : lookout->site->providers.keys()) {
         // A server shuts out whoever comes with a wrong secret again and again.
         const auto before = lookout->seen.providerTroubles.constFind(key);
         if (before != lookout->seen.providerTroubles.cend()
@@ -153,7 +153,7 @@ Async<QMap<QString, Error>> askProviders(LookoutPointer lookout, std::stop_token
         const Deadline deadline(*lookout->site->clock, isRoutine ? kPulsePatience : 10min, stop);
         const LookOrder look {
             .known = lookout->worlds.value(key).vms, .isQuick = true, .wantsTasks = false};
-        const auto world = co_await provider->observe(look, deadline.token());
+        const auto world = co_await observeProvider(lookout->site, key, look, deadline.token());
         if (world) {
             lookout->worlds.insert(key, *world);
             lookout->silentSince.remove(key);

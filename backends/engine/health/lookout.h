@@ -5,6 +5,7 @@
 #include "backends/engine/core/cluster.h"
 #include "backends/engine/health/healthrecords.h"
 #include "backends/providers/provider.h"
+#include "model/providers/clouddeployment.h"
 
 /// Looking into a living castle, part by part. Nothing is changed there. What does not answer is no
 /// error but an observation, so that the only error of a part is Cancelled.
@@ -68,6 +69,7 @@ struct HealthNews
     std::optional<Error> recordsTrouble {};
     bool haveVmsChanged = false; ///< or their hosts, by what the providers tell
     bool isRefused = false; ///< by a provider, which is then not asked again
+    QList<OtherDeployment> elsewhere {}; ///< only in the first news
 };
 
 /// Judges what was seen, and keeps the events. The report is not kept yet.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/engine/core/lease.h"
+#include "backends/engine/core/traefikrelease.h"
 #include "backends/engine/core/verdict.h"
 #include "backends/engine/etcd/feature.h"
 #include "backends/engine/machines/feature.h"
@@ -45,6 +46,18 @@ Result<Secret> configFor(const Cluster &cluster, const Machine &machine)
     }
     return cluster.machineConfig(machine).transform(
         [](const GeneratedFile &config) { return Secret(config.content); });
+}
+
+Async<bool> traefikAcceptsProxyProtocol(ClusterPointer cluster, std::stop_token stop)
+{
+    const std::function read = [&] { return readTraefikRelease(cluster, stop); };
+    CASTELLO_CO_TRY(release, persist<TraefikRelease>(cluster, read, stop));
+    if (!release.isSettled) {
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("Traefik's HelmRelease is not ready, so the load balancer was left unchanged; "
+                     "deploy again when it is ready"));
+    }
+    co_return bool(release.acceptsProxyProtocol);
 }
 
 /// What the other steps of the run must know.
@@ -108,6 +121,7 @@ Async<QString> byProvider(
     if (step.kind == StepKind::ShutDownVm) {
         order.beforeShutdown = [=] { return awaitEtcdElsewhere(cluster, step, context, stop); };
     }
+    order.acceptsProxyProtocol = [=] { return traefikAcceptsProxyProtocol(cluster, stop); };
     CASTELLO_CO_TRY(result, provider->perform(order, context, stop));
     learnFrom(*cluster, order, result);
     co_return QString(result.words);

@@ -147,6 +147,9 @@ Async<void> requireAnswers(
                      "request, as this computer does not trust their certificates.")
                 .arg(answers.ingress, answers.untrusted.join(", "_L1)));
     }
+    if (!answers.unchecked.isEmpty()) {
+        say(Text::tr("These hosts were not checked: %1").arg(answers.unchecked.join(", "_L1)));
+    }
     co_return {};
 }
 
@@ -328,6 +331,11 @@ QStringList explanationOf(const MoveOutlook &outlook, const QString &source, con
                        "applications are healthy at %2, which gets none of its volumes. Only their "
                        "earlier backups stay."))
             .arg(source, target));
+    if (!outlook.isSourceEmpty) {
+        lines.append(Text::tr("Only the hosts of Ingresses are checked before %1 is destroyed. "
+                              "HTTPRoutes, IngressRoutes and wildcard hosts are not checked.")
+                .arg(source));
+    }
     if (!outlook.forgotten.isEmpty()) {
         lines.append(Text::tr("%1 had other volumes for %2. They are taken off its list and not "
                               "restored; their backups stay in the bucket.")

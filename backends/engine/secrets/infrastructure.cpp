@@ -6,6 +6,7 @@
 #include "backends/engine/secrets/fluxkeys.h"
 #include "backends/engine/secrets/sitesecrets.h"
 #include "model/base/text.h"
+#include "model/providers/clouddeployment.h"
 #include "model/providers/porting.h"
 #include "model/volumes/volumelist.h"
 
@@ -19,8 +20,9 @@ using namespace Qt::StringLiterals;
 QStringList filesToKeep(const Site &site)
 {
     QStringList files = fluxKeyFiles(site.castle);
-    for (const QString &file :
-        {QString(kCertificatesFile), ownFile(site.castle, kVolumeListFile)}) {
+    for (const QString &file : {QString(kCertificatesFile),
+             ownFile(site.castle, kVolumeListFile),
+             ownFile(site.castle, kDeploymentFile)}) {
         if (QFileInfo::exists(QDir(site.filesFolder).filePath(file))) {
             files.append(file);
         }

@@ -9,6 +9,7 @@
 #include "backends/engine/secrets/feature.h"
 #include "backends/engine/upgrade/feature.h"
 #include "backends/engine/volumes/feature.h"
+#include "backends/engine/workflow/cloudcosts.h"
 
 namespace castello {
 
@@ -20,7 +21,8 @@ QList<Feature> engineFeatures()
         steps::machinesFeature(),
         steps::upgradeFeature(),
         steps::fluxFeature(),
-        steps::exportFeature()};
+        steps::exportFeature(),
+        cloudCostsFeature()};
 }
 
 } // namespace castello

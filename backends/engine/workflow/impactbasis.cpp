@@ -35,6 +35,7 @@ ImpactBasis impactBasisOf(const PlannedWorld &planned)
     basis.areVolumesKnown = planned.plan.purpose == Plan::Purpose::Deploy
         ? !world.replicas.isUnknown
         : !hasLonghorn || !world.volumes.cluster.isEmpty();
+    basis.hostNames = world.gitOps ? world.gitOps->hostNames : QStringList();
     return basis;
 }
 

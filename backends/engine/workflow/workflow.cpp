@@ -3,6 +3,7 @@
 #include "backends/engine/workflow/workflow.h"
 
 #include "backends/engine/core/site.h"
+#include "backends/engine/workflow/cloudcosts.h"
 #include "backends/engine/workflow/deployedsnapshot.h"
 #include "model/base/text.h"
 
@@ -66,6 +67,9 @@ Async<Workflow::End> Workflow::perform(WorkflowView view, std::stop_token stop)
 
 Async<RunOutcome> Workflow::runInJournal(PlannedWorld planned)
 {
+    if (const auto recorded = recordBeforeRun(planned); !recorded) {
+        co_return std::unexpected(recorded.error());
+    }
     m_view.runBegins(planned);
     CASTELLO_CO_TRY(outcome,
         carryOut(planned.cluster,
@@ -75,6 +79,10 @@ Async<RunOutcome> Workflow::runInJournal(PlannedWorld planned)
             m_stop,
             m_view.hold));
     m_view.runEnded(outcome);
+    if (const QString review = co_await reviewAfterRun(planned, outcome.isComplete(), m_stop);
+        !review.isEmpty()) {
+        m_view.say(review);
+    }
     co_return outcome;
 }
 

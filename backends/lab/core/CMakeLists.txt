@@ -11,6 +11,7 @@ target_sources(castello_lab_core PRIVATE
     ec2/balancing.cpp
     ec2/ec2api.cpp
     ec2/groupactions.cpp
+    ec2/iam.cpp
     ec2/instanceactions.cpp
     ec2/instancelife.cpp
     ec2/networkactions.cpp

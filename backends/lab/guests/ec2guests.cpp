@@ -4,6 +4,7 @@
 
 #include "backends/archive/gzip.h"
 #include "backends/lab/core/ec2/traffic.h"
+#include "backends/lab/guests/flux/traefik.h"
 #include "backends/lab/guests/machinecalls.h"
 
 namespace castello {
@@ -49,7 +50,14 @@ std::optional<std::pair<IpAddress, quint16>> Ec2Guests::route(
     const QString &host, quint16 port) const
 {
     return ec2::reach(m_region, ownPublicAddress(), host, port)
-        .and_then([this](const ec2::Destination &to) {
+        .and_then([this](
+                      const ec2::Destination &to) -> std::optional<std::pair<IpAddress, quint16>> {
+            const TalosMachine *machine = m_park.machine(vmidOf(to.instance));
+            const TalosCluster *cluster = machine != nullptr ? machine->cluster(m_park) : nullptr;
+            if (to.hasProxyHeader
+                && (cluster == nullptr || !traefikPorts(cluster->objects).acceptsProxyProtocol)) {
+                return std::nullopt; // the server takes the header for a broken TLS handshake
+            }
             return m_region.cards.value(m_region.instances.value(to.instance).card)
                 .publicAddress.transform([&to](const IpAddress &address) {
                     return std::pair(address, quint16(to.port));

@@ -80,6 +80,7 @@ std::optional<GuestAgentInfo> GuestPark::agent(int vmid) const
     const auto found = m_machines.find(vmid);
     const TalosMachine *machine = found == m_machines.end() ? nullptr : found->second.get();
     if (machine == nullptr || (machine->stage() != Maintenance && machine->stage() != Running)
+        || mishaps.hits(Mishap::SilentAgent, machine->hostname())
         || !machine->image().extensions.contains(u"siderolabs/qemu-guest-agent")) {
         return std::nullopt;
     }

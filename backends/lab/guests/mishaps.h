@@ -14,7 +14,9 @@ enum class Mishap {
     LostReplicas, ///< all of a claim, `NAMESPACE/NAME`
     MissingImage, ///< that no registry has
     CrashingImage,
+    FailingWebsite, ///< of a host name: its pods are ready, and answer with status 500
     NoisyLog, ///< of an image or a service: 500 lines a second
+    SilentAgent, ///< the QEMU guest agent of a machine
     GitAway,
     ExpiredCertificate, ///< `NAMESPACE/NAME`
     RegistryAway, ///< for what a machine is asked to pull

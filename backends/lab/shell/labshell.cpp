@@ -108,8 +108,7 @@ Result<void> LabShell::start()
         },
         [this](const HttpRequest &request, const HttpResponder &respond) {
             m_lastRequest.start();
-            m_universe->cloud.region.habits.speed = m_speed;
-            respond(m_universe->cloud.serve(request));
+            respond(m_universe->cloud.serve(request, m_speed));
         });
     if (!servers) {
         return std::unexpected(servers.error());
@@ -308,10 +307,10 @@ std::optional<quint16> LabShell::portFor(const QString &host, quint16 port) cons
     if (isOwn && (port == m_servers->apiPort() || port == m_servers->factoryPort())) {
         return port;
     }
-    if (const auto behind = m_universe->cloud.guests.route(host, port)) {
+    if (const auto behind = m_universe->cloud.route(host, port)) {
         return m_universe->wires.find(behind->first, behind->second);
     }
-    if (port == 443 && host.endsWith(m_universe->cloud.region.name + ".amazonaws.com"_L1)) {
+    if (port == 443 && host.endsWith(".amazonaws.com"_L1)) {
         return m_servers->cloudPort();
     }
     if (m_universe->cloud.has(host)) {

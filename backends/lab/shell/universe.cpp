@@ -144,7 +144,6 @@ QString furnish(World &world, const QJsonObject &request)
                 u"VM.Config.Cloudinit"_s,
                 u"VM.Config.CDROM"_s,
                 u"VM.Config.HWType"_s,
-                u"VM.GuestAgent.Audit"_s,
                 u"Pool.Audit"_s});
     }
     grant(world, u"/sdn/zones/localnetwork"_s, {u"SDN.Use"_s, u"SDN.Audit"_s});

@@ -4,6 +4,7 @@
 
 #include "backends/imagefactory/imagefactory.h"
 #include "backends/opening/target.h"
+#include "backends/providers/aws/api/permissions.h"
 #include "model/castle/machine.h"
 #include "model/providers/aws/awslayout.h"
 #include "model/providers/aws/instancetypes.h"
@@ -40,7 +41,13 @@ QJsonObject awsFurnitureFor(const Castle &replica)
             {u"architecture"_s,
                 architectureOf(name) == Architecture::Arm64 ? u"arm64"_s : u"x86_64"_s}};
     }
+    QJsonArray elasticIps;
+    for (const IpAddress &address : awsOf(replica).elasticIps) {
+        elasticIps << address.toString();
+    }
     return {{u"region"_s, awsOf(replica).region},
+        {u"elasticIps"_s, elasticIps},
+        {u"policy"_s, aws::policyDocument()},
         {u"talos"_s, replica.versions.talos},
         {u"types"_s, types}};
 }

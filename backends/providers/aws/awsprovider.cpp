@@ -46,6 +46,12 @@ Async<ProviderWorld> lookAtResources(TenancyPointer at, QList<ObservedVm> vms, s
     note(kAwsNetwork, ofVpc.awaited.isEmpty());
     note(kAwsFirewall, ofFirewall.awaited.isEmpty());
     note(kAwsBalancer, ofBalancer.awaited.isEmpty());
+    CASTELLO_CO_TRY(proxied, lookAtProxyProtocol(at, balancer, stop));
+    note(kPartOf + kAwsProxyProtocol, !proxied.isEmpty());
+    note(kAwsProxyProtocol, proxied.size() == std::ssize(kIngressPorts));
+    for (const QString &address : balancer.balancer.value_or(Balancer()).elasticIps) {
+        note(kElasticIp + address, true);
+    }
     CASTELLO_CO_TRY(targets, lookAtTargets(at, balancer, stop));
     for (const Machine &machine : machinesOf(at->castle)) {
         for (const ObservedVm &vm : std::as_const(vms)) {
@@ -100,6 +106,10 @@ public:
 
     Async<ProviderWorld> observe(LookOrder look, std::stop_token stop) const override
     {
+        if (m_account.isEmpty()) {
+            CASTELLO_CO_TRY(caller, callerIdentity(m_at->client, stop));
+            m_account = caller.account;
+        }
         const bool isQuick = look.isQuick && !m_resources.endpoint.isEmpty();
         CASTELLO_CO_TRY(vms, lookAtVms(m_at, !isQuick, stop));
         if (isQuick) {
@@ -115,6 +125,7 @@ public:
         }
         ProviderWorld world = m_resources;
         world.vms = vms;
+        world.location = CloudLocation {m_account, m_at->client.region()};
         co_return world;
     }
 
@@ -143,6 +154,13 @@ public:
             = order.kind == StepKind::CreateResource || order.kind == StepKind::DeleteResource;
         if (order.kind == StepKind::ShutDownVm) {
             CASTELLO_CO_CHECK(order.beforeShutdown());
+        }
+        if (isOfResource && order.subject == kAwsProxyProtocol) {
+            CASTELLO_CO_TRY(isOn, order.acceptsProxyProtocol());
+            CASTELLO_CO_CHECK(
+                converge(work, [&] { return nextOfProxyProtocol(m_at, isOn, stop); }));
+            co_return StepResult {
+                isOn ? Text::tr("is on") : Text::tr("is off, because Traefik does not accept it")};
         }
         if (order.kind == StepKind::CreateVm) {
             CASTELLO_CO_TRY(id, launchMachine(work, order));
@@ -226,26 +244,8 @@ public:
     }
 
 private:
-    Async<void> changeInstance(Work work, StepOrder order) const
-    {
-        if (order.kind == StepKind::ConfigureVm && !m_formerTypes.contains(order.vm)) {
-            CASTELLO_CO_TRY(vm, lookAgain<std::optional<ObservedVm>>([&] {
-                return read({{}, order.vm}, work.stop);
-            }));
-            m_formerTypes.insert(order.vm, vm.value_or(ObservedVm()).aws.instanceType);
-        }
-        const auto done
-            = co_await converge(work, [&] { return nextOfInstance(m_at, order, work.stop); });
-        const QString former
-            = order.kind == StepKind::StartVm ? m_formerTypes.take(order.vm) : QString();
-        if (!done && !former.isEmpty() && causeOf(done.error()) == Cause::NoCapacity) {
-            co_return co_await takeResizeBack(work, order, former, done.error());
-        }
-        co_return done;
-    }
-
     TenancyPointer m_at;
-    mutable QHash<QString, QString> m_formerTypes; ///< by instance, from its resize to its start
+    mutable QString m_account; ///< asked at the first look
     mutable ProviderWorld m_resources; ///< of the last look that was not quick
 };
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/aws/balancersteps.h"
 
+#include "backends/providers/aws/instancesteps.h"
 #include "model/base/text.h"
 #include "model/providers/aws/awslayout.h"
 
@@ -11,6 +12,8 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
+
+constexpr auto kProxyProtocolAttribute = "proxy_protocol_v2.enabled"_L1;
 
 /// The balancer's port → the machines'.
 QMap<int, int> balancedPorts()
@@ -46,7 +49,10 @@ Async<void> refuseTakenName(QString name)
 Async<void> listenOn(
     TenancyPointer at, BalancerArn balancer, int port, TargetGroupArn group, std::stop_token stop)
 {
-    const AttributeChanges attributes {{u"preserve_client_ip.enabled"_s, u"false"_s}};
+    AttributeChanges attributes {{u"preserve_client_ip.enabled"_s, u"false"_s}};
+    if (port != kKubernetesApiPort) { // from the start, so that an allow-list never fails open
+        attributes.append({kProxyProtocolAttribute, u"true"_s});
+    }
     CASTELLO_CO_CHECK(setAttributes(at->client, group, attributes, stop));
     if (zonesOf(at->castle).size() > 1) { // a zone may have no target
         const AttributeChanges across {{u"load_balancing.cross_zone.enabled"_s, u"true"_s}};
@@ -57,7 +63,42 @@ Async<void> listenOn(
     co_return {};
 }
 
+/// The balancer is the first resource that is charged, so the launches are tested before it.
+Async<void> createOwnBalancer(
+    TenancyPointer at, OwnNetwork network, BalancerSpec spec, std::stop_token stop)
+{
+    CASTELLO_CO_CHECK(dryRunLaunches(at, machinesOf(at->castle), network, stop));
+    CASTELLO_CO_TRY(allocations, freeElasticIps(at, stop));
+    spec.elasticIps = allocations;
+    CASTELLO_CO_CHECK(createBalancer(at->client, spec, stop));
+    co_return {};
+}
+
 } // namespace
+
+Async<QList<AllocationId>> freeElasticIps(TenancyPointer at, std::stop_token stop)
+{
+    const QList<IpAddress> wanted = awsOf(at->castle).elasticIps;
+    CASTELLO_CO_TRY(allocated, elasticIps(at->client, wanted, stop));
+    QList<AllocationId> ids;
+    for (const IpAddress &address : wanted) {
+        const auto found = std::ranges::find(allocated, address, &ElasticIp::address);
+        if (found == allocated.cend()) {
+            co_return failure(ErrorCode::InvalidInput,
+                Text::tr("%1 is not an Elastic IP of this account in %2. Allocate one in the EC2 "
+                         "console, and write its address into elasticIps")
+                    .arg(address.toString(), at->client.region()));
+        }
+        if (!found->holder.text.isEmpty()) {
+            co_return failure(ErrorCode::InvalidInput,
+                Text::tr("the Elastic IP %1 is in use by %2. Disassociate it, or wait a few "
+                         "minutes if its load balancer was just deleted")
+                    .arg(address.toString(), found->holder.text));
+        }
+        ids.append(found->id);
+    }
+    co_return ids;
+}
 
 Async<OwnBalancer> lookAtBalancer(TenancyPointer at, std::stop_token stop)
 {
@@ -95,7 +136,7 @@ Async<Move> nextOfBalancer(
     }
     if (!seen.balancer) {
         co_return Move {Text::tr("the load balancer"),
-            [=] { return withoutResult(createBalancer(client, spec, stop)); }};
+            [=] { return createOwnBalancer(at, network, spec, stop); }};
     }
     const QMap<int, int> ports = balancedPorts();
     for (const int port : ports.keys()) {
@@ -137,6 +178,36 @@ Move nextOfBalancerRemoval(
     const TargetGroup group = seen.groups.first();
     return {
         awaited.arg(group.name), [=] { return deleteTargetGroup(at->client, group.arn, stop); }};
+}
+
+Async<QList<int>> lookAtProxyProtocol(TenancyPointer at, OwnBalancer seen, std::stop_token stop)
+{
+    QList<int> ports;
+    for (const IngressPort &port : kIngressPorts) {
+        if (seen.groups.contains(port.outer)) {
+            CASTELLO_CO_TRY(
+                attributes, attributesOf(at->client, seen.groups.value(port.outer).arn, stop));
+            if (attributes.value(kProxyProtocolAttribute) == u"true") {
+                ports.append(port.outer);
+            }
+        }
+    }
+    co_return ports;
+}
+
+Async<Move> nextOfProxyProtocol(TenancyPointer at, bool isOn, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(seen, lookAtBalancer(at, stop));
+    CASTELLO_CO_TRY(proxied, lookAtProxyProtocol(at, seen, stop));
+    const AttributeChanges change {{kProxyProtocolAttribute, isOn ? u"true"_s : u"false"_s}};
+    for (const IngressPort &port : kIngressPorts) {
+        if (seen.groups.contains(port.outer) && proxied.contains(port.outer) != isOn) {
+            const TargetGroup group = seen.groups.value(port.outer);
+            co_return Move {Text::tr("the target group %1").arg(group.name),
+                [=] { return setAttributes(at->client, group.arn, change, stop); }};
+        }
+    }
+    co_return Move {};
 }
 
 Async<QMap<QString, QList<int>>> lookAtTargets(

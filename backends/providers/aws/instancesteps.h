@@ -5,6 +5,7 @@
 #include "backends/providers/aws/api/catalog.h"
 #include "backends/providers/aws/api/instances.h"
 #include "backends/providers/aws/tenancy.h"
+#include "backends/providers/aws/vpcsteps.h"
 
 namespace castello::aws {
 
@@ -16,16 +17,18 @@ namespace castello::aws {
 [[nodiscard]] Async<Image> talosImageFor(
     TenancyPointer at, QString instanceType, std::stop_token stop);
 
+/// Dry runs of the launch, one for each instance type of these machines. Without a subnet in
+/// `network`, AWS tries the default VPC. Errors: PermissionDenied; Cancelled. Other refusals say
+/// nothing about the real launch, and are ignored.
+[[nodiscard]] Async<void> dryRunLaunches(
+    TenancyPointer at, QList<Machine> machines, OwnNetwork network, std::stop_token stop);
+
 /// CreateVm: until it runs. Returns the id.
 [[nodiscard]] Async<QString> launchMachine(Work work, StepOrder order);
 
 /// StartVm, ShutDownVm, StopVm, ConfigureVm or DestroyVm. Errors: also Conflict, when the instance
-/// is not surely ours any more.
-[[nodiscard]] Async<Move> nextOfInstance(TenancyPointer at, StepOrder order, std::stop_token stop);
-
-/// After a StartVm that AWS refused for want of the new instance type: starts it as the type that
-/// it had. Always an error, which says how the machine is now.
-[[nodiscard]] Async<void> takeResizeBack(
-    Work work, StepOrder order, QString formerType, Error refusal);
+/// is not surely ours any more. If AWS has no capacity to start an instance after a change of type,
+/// the instance is started with its former type, and the error says how the machine is now.
+[[nodiscard]] Async<void> changeInstance(Work work, StepOrder order);
 
 } // namespace castello::aws

@@ -3,6 +3,7 @@
 #include "backends/providers/aws/readiness.h"
 
 #include "backends/providers/aws/api/account.h"
+#include "backends/providers/aws/balancersteps.h"
 #include "backends/providers/aws/instancesteps.h"
 #include "model/base/text.h"
 #include "model/providers/aws/awslayout.h"
@@ -87,17 +88,74 @@ Async<void> checkOfferings(
     co_return {};
 }
 
+/// Talos's AMIs boot only with UEFI. Source: siderolabs/talos, hack/cloud-image-uploader/aws.go.
+Async<void> checkBootModes(
+    TenancyPointer at, QStringList names, QList<Diagnostic> *findings, std::stop_token stop)
+{
+    names.removeDuplicates();
+    CASTELLO_CO_TRY(types, instanceTypes(at->client, names, stop));
+    for (const InstanceType &type : std::as_const(types)) {
+        if (!type.bootModes.isEmpty() && !type.bootModes.contains(u"uefi"_s)) {
+            findings->append(obstacle(*at,
+                u"instance-type"_s,
+                Text::tr("%1 does not support UEFI, which the Talos AMI needs").arg(type.name),
+                Text::tr("set the group's instanceType to a newer type, such as t3.large")));
+        }
+    }
+    co_return {};
+}
+
+Async<void> checkElasticIps(TenancyPointer at, QList<Diagnostic> *findings, std::stop_token stop)
+{
+    if (awsOf(at->castle).elasticIps.isEmpty()) {
+        co_return {};
+    }
+    CASTELLO_CO_TRY(seen, lookAtBalancer(at, stop));
+    if (seen.balancer) {
+        co_return {};
+    }
+    const auto allocations = co_await freeElasticIps(at, stop);
+    if (!allocations && allocations.error().code != ErrorCode::InvalidInput) {
+        co_return std::unexpected(allocations.error());
+    }
+    if (!allocations) {
+        findings->append(obstacle(*at, u"elastic-ip"_s, allocations.error().message, {}));
+    }
+    co_return {};
+}
+
+Async<void> checkDryRuns(
+    TenancyPointer at, QList<Machine> created, QList<Diagnostic> *findings, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(network, lookAtNetwork(at, stop));
+    Result<void> tested;
+    if (network.vpcs.isEmpty()) {
+        tested
+            = co_await dryRunVpc(at->client, vpcOf(at->castle), at->tagsFor(at->castle.name), stop);
+    }
+    if (tested) {
+        tested = co_await dryRunLaunches(at, created, network, stop);
+    }
+    if (tested || tested.error().code != ErrorCode::PermissionDenied) {
+        co_return tested;
+    }
+    findings->append(obstacle(*at, u"dry-run"_s, tested.error().toString(), {}));
+    // A policy with conditions may refuse a launch in the default VPC, and allow it in the
+    // castle's. The dry run is repeated there before the load balancer is created.
+    if (network.vpcs.isEmpty() && causeOf(tested.error()) == Cause::NoRight) {
+        findings->last().severity = Severity::Warning;
+    }
+    co_return {};
+}
+
 } // namespace
 
 Async<QList<Diagnostic>> checkReadiness(
     TenancyPointer at, QList<Machine> created, std::stop_token stop)
 {
     CASTELLO_CO_TRY(caller, callerIdentity(at->client, stop));
-    QList<Diagnostic> findings {obstacle(*at,
-        u"account"_s,
-        Text::tr("the machines are made in the AWS account %1, as %2")
-            .arg(caller.account, caller.arn),
-        {})};
+    QList<Diagnostic> findings {obstacle(
+        *at, u"account"_s, Text::tr("the AWS credentials belong to %1").arg(caller.arn), {})};
 
     if (const auto skew = std::chrono::abs(at->client.clockSkew()); skew.count() > 0) {
         findings.append(obstacle(*at,
@@ -114,6 +172,8 @@ Async<QList<Diagnostic>> checkReadiness(
     if (hasErrors(findings)) {
         co_return findings;
     }
+    CASTELLO_CO_CHECK(checkBootModes(at, typesOf(*at, created), &findings, stop));
+    CASTELLO_CO_CHECK(checkElasticIps(at, &findings, stop));
     QStringList running = typesOf(*at, created);
     QStringList types = running;
     types.removeDuplicates();
@@ -133,6 +193,9 @@ Async<QList<Diagnostic>> checkReadiness(
         running += vm.isRunning ? QStringList {vm.aws.instanceType} : QStringList();
     }
     CASTELLO_CO_CHECK(checkQuota(at, running, &findings, stop));
+    if (!hasErrors(findings)) {
+        CASTELLO_CO_CHECK(checkDryRuns(at, created, &findings, stop));
+    }
     co_return findings;
 }
 
@@ -142,6 +205,7 @@ Async<QList<Diagnostic>> checkResize(TenancyPointer at, std::stop_token stop)
     QList<Diagnostic> findings;
     CASTELLO_CO_CHECK(checkOfferings(at, machines, &findings, stop));
     if (findings.isEmpty()) {
+        CASTELLO_CO_CHECK(checkBootModes(at, typesOf(*at, machines), &findings, stop));
         CASTELLO_CO_CHECK(checkQuota(at, typesOf(*at, machines), &findings, stop));
     }
     co_return findings;

@@ -6,7 +6,8 @@
 
 namespace castello::aws {
 
-/// What would fail if these machines were made: zones, types, images, quota, rights.
+/// What would fail if these machines were made: zones, types, images, quota, Elastic IPs, and
+/// what dry runs show.
 /// Errors: those of the keys; Cancelled.
 [[nodiscard]] Async<QList<Diagnostic>> checkReadiness(
     TenancyPointer at, QList<Machine> created, std::stop_token stop);

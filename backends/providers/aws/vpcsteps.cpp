@@ -21,6 +21,11 @@ Cidr anywhere()
     return Cidr::parse(u"0.0.0.0/0").value();
 }
 
+QList<Cidr> orAnywhere(const QList<Cidr> &networks)
+{
+    return networks.isEmpty() ? QList {anywhere()} : networks;
+}
+
 GroupId groupNamed(const OwnNetwork &seen, const QString &name)
 {
     const auto found = std::ranges::find_if(seen.groups,
@@ -32,9 +37,8 @@ GroupId groupNamed(const OwnNetwork &seen, const QString &name)
 QList<IngressRule> wantedRules(const Tenancy &at, const OwnNetwork &seen, const GroupId &group)
 {
     const bool isOfMachines = group == seen.machinesGroup();
-    const QList<Cidr> access = awsOf(at.castle).access;
     QList<IngressRule> rules;
-    for (const Cidr &network : access.isEmpty() ? QList {anywhere()} : access) {
+    for (const Cidr &network : orAnywhere(awsOf(at.castle).access)) {
         rules.append(
             IngressRule::tcp(isOfMachines ? kTalosPort : kKubernetesApiPort, network, kOwnRule));
     }
@@ -43,9 +47,14 @@ QList<IngressRule> wantedRules(const Tenancy &at, const OwnNetwork &seen, const 
         rules.append(IngressRule::tcp(kKubernetesApiPort, seen.balancerGroup(), kOwnRule));
     }
     for (const IngressPort &port : kIngressPorts) {
-        if (at.castle.components.traefik && !at.castle.components.traefik->isBehindTunnel) {
-            rules.append(isOfMachines ? IngressRule::tcp(port.inner, seen.balancerGroup(), kOwnRule)
-                                      : IngressRule::tcp(port.outer, anywhere(), kOwnRule));
+        if (hasBalancedIngress(at.castle)) {
+            if (isOfMachines) {
+                rules.append(IngressRule::tcp(port.inner, seen.balancerGroup(), kOwnRule));
+                continue;
+            }
+            for (const Cidr &network : orAnywhere(awsOf(at.castle).webAccess)) {
+                rules.append(IngressRule::tcp(port.outer, network, kOwnRule));
+            }
         }
     }
     return rules;

@@ -100,7 +100,17 @@ YamlValue traefikValues(const Castle &castle)
         && !isBehindTunnel) { // which goes to any machine that runs workloads
         values = *withYamlValue(
             values, {u"service"_s, u"spec"_s}, YamlValue::mapping({{u"type"_s, u"NodePort"_s}}));
+        // A NodePort replaces the source with the node's address in one of these two networks.
+        const YamlValue trusted
+            = YamlValue::sequence({castle.networks.values().value(0).cidr.toString(),
+                castle.cluster.podSubnet.toString()});
         for (const IngressPort &port : kIngressPorts) {
+            values = *withYamlValue(values,
+                {u"ports"_s,
+                    QString::fromLatin1(port.entryPoint),
+                    u"proxyProtocol"_s,
+                    u"trustedIPs"_s},
+                trusted);
             values = *withYamlValue(values,
                 {u"ports"_s, QString::fromLatin1(port.entryPoint), u"nodePort"_s},
                 port.inner);

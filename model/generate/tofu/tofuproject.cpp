@@ -134,7 +134,9 @@ void addTalosFiles(const TofuInput &input, TofuProject &project)
     const bool hasDocuments = TalosContract::find(castle.versions.contract)->hasNetworkDocuments();
     project.files += {
         {u"talos.tf"_s,
-            tofuText(u"talos.tf"_s, {{u"CONFIGURED"_s, project.configs.join(", "_L1)}})},
+            tofuText(u"talos.tf"_s,
+                {{u"CONFIGURED"_s, project.configs.join(", "_L1)},
+                    {u"VMS"_s, project.vms.join(", "_L1)}})},
         {u"talos-network.tf"_s,
             tofuText(hasDocuments ? u"talos-network.tf"_s : u"talos-network-v1.11.tf"_s)},
         {u"talos/schematic.yaml"_s,

@@ -39,6 +39,7 @@ struct TofuProject
     YamlValue variables;
     QList<GeneratedFile> files {};
     QStringList configs {}; ///< resources that send machines their configs
+    QStringList vms {}; ///< resources with one VM for each machine name
 
     /// Sets a variable, or something in one.
     void set(const QStringList &path, const YamlValue &value);

@@ -18,6 +18,8 @@ constexpr auto kAwsSettingsKeys = std::to_array<Field<ProviderSettings>>({
     optional<&AwsSettings::hosts>(u"zones"),
     optional<&AwsSettings::architecture>(u"architecture"),
     optional<&AwsSettings::access>(u"access"),
+    optional<&AwsSettings::webAccess>(u"webAccess"),
+    optional<&AwsSettings::elasticIps>(u"elasticIps"),
 });
 
 constexpr auto kAwsGroupKeys = std::to_array<GroupKey>({

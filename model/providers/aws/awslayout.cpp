@@ -60,14 +60,18 @@ QList<Mebibytes> volumeSizesOf(const Machine &machine)
     return sizes;
 }
 
+bool hasBalancedIngress(const Castle &replica)
+{
+    return replica.components.traefik && !replica.components.traefik->isBehindTunnel;
+}
+
 QList<int> balancedPortsOf(const Castle &replica, const Machine &machine)
 {
     QList<int> ports;
     if (machine.role == MachineRole::ControlPlane) {
         ports.append(kKubernetesApiPort);
     }
-    if (replica.components.traefik && !replica.components.traefik->isBehindTunnel
-        && runsWorkloads(replica, machine.role)) {
+    if (hasBalancedIngress(replica) && runsWorkloads(replica, machine.role)) {
         std::ranges::transform(kIngressPorts, std::back_inserter(ports), &IngressPort::outer);
     }
     return ports;

@@ -5,6 +5,8 @@
 #include "model/castle/machine.h"
 #include "model/providers/talosplatform.h"
 
+#include <algorithm>
+
 namespace castello {
 
 /// How a castle is laid out at AWS: one VPC with the addresses of its network, a subnet in each
@@ -12,12 +14,15 @@ namespace castello {
 
 /// Subjects of the steps that belong to the whole castle. In ObservedWorld::resources each stands
 /// when it is whole, and behind kPartOf when anything of it is there; so do the id of each
-/// instance that the balancer leads to as it should, and behind kSubnetIn each zone.
+/// instance that the balancer leads to as it should, behind kSubnetIn each zone, and behind
+/// kElasticIp each Elastic IP of the balancer.
 inline constexpr QLatin1StringView kAwsNetwork {"VPC"};
 inline constexpr QLatin1StringView kAwsFirewall {"security groups"};
 inline constexpr QLatin1StringView kAwsBalancer {"load balancer"};
+inline constexpr QLatin1StringView kAwsProxyProtocol {"PROXY protocol setting"};
 inline constexpr QLatin1StringView kPartOf {"part of "};
 inline constexpr QLatin1StringView kSubnetIn {"subnet in "};
+inline constexpr QLatin1StringView kElasticIp {"Elastic IP "};
 
 /// That the official image declares.
 inline constexpr Mebibytes kSmallestRootVolume = Mebibytes::fromGibibytes(20);
@@ -41,7 +46,19 @@ inline constexpr qsizetype kMostZones = 4;
 /// The root volume, then the data disks by name; whole GiB.
 [[nodiscard]] QList<Mebibytes> volumeSizesOf(const Machine &machine);
 
+/// Whether the balancer's ports 80 and 443 lead to Traefik.
+[[nodiscard]] bool hasBalancedIngress(const Castle &replica);
+
 /// Ports of the balancer that lead to the machine.
 [[nodiscard]] QList<int> balancedPortsOf(const Castle &replica, const Machine &machine);
+
+/// Addresses or networks as texts.
+template <class T>
+[[nodiscard]] QStringList addressTexts(const QList<T> &addresses)
+{
+    QStringList texts;
+    std::ranges::transform(addresses, std::back_inserter(texts), &T::toString);
+    return texts;
+}
 
 } // namespace castello

@@ -58,6 +58,19 @@ Result<void> requireChangeable(const Castle &castle, const Machine &machine, con
     return {};
 }
 
+void addElasticIpNote(PlanDraft &draft, const QString &provider)
+{
+    QStringList used = draft.world.resources.value(provider).filter(kElasticIp);
+    used.replaceInStrings(kElasticIp, QString()).sort();
+    QStringList wanted = addressTexts(awsOf(draft.castle).elasticIps);
+    wanted.sort();
+    if (!draft.world.endpoint.isEmpty() && used != wanted) {
+        draft.plan.notes.append(
+            Text::tr("the running load balancer keeps its addresses, because AWS cannot change "
+                     "them. The new elasticIps take effect after a destroy and a deploy"));
+    }
+}
+
 class AwsPlanner : public ProviderPlanner
 {
 public:
@@ -125,6 +138,28 @@ public:
         }
     }
 
+    /// A Traefik that does not expect the PROXY header rejects every connection that has one. One
+    /// that expects it also accepts connections without it. So the balancer follows Traefik.
+    void addAfterWorkloads(PlanDraft &draft, const QString &provider) const override
+    {
+        if (!hasBalancedIngress(draft.castle) || !draft.world.gitOps) {
+            return;
+        }
+        const StepId traefik = stepId(StepKind::AwaitFlux, u"infra-traefik"_s);
+        const std::optional<bool> accepts = draft.world.gitOps->acceptsProxyProtocol;
+        const bool isOn = hasResource(draft, provider, kAwsProxyProtocol);
+        const bool mayChange = draft.has(traefik) || !hasResource(draft, provider, kAwsBalancer);
+        if ((!isOn && (mayChange || accepts == true))
+            || (accepts == false && hasResource(draft, provider, kPartOf + kAwsProxyProtocol))) {
+            draft.add(awsResourceStep(StepKind::CreateResource, provider, kAwsProxyProtocol),
+                preparationOf(provider) << traefik);
+        } else if (accepts == false) {
+            draft.plan.notes.append(Text::tr(
+                "Traefik's HelmRelease does not accept the PROXY protocol, so applications and "
+                "allow-lists see the load balancer's private address instead of the visitor's"));
+        }
+    }
+
     [[nodiscard]] QList<AttributeChange> attributesOf(
         const PlanDraft &draft, const Machine &machine) const override
     {
@@ -160,14 +195,13 @@ public:
     {
         if (!hasResource(draft, provider, kAwsFirewall)
             && draft.plan.purpose == Plan::Purpose::Deploy) {
-            QStringList networks;
-            std::ranges::transform(
-                awsOf(draft.castle).access, std::back_inserter(networks), &Cidr::toString);
+            const QStringList networks = addressTexts(awsOf(draft.castle).access);
             draft.plan.notes.append(networks.isEmpty()
                     ? Text::tr("the APIs of Talos and Kubernetes will be open to the internet")
                     : Text::tr("the APIs of Talos and Kubernetes will be open to %1 only")
                           .arg(networks.join(", "_L1)));
         }
+        addElasticIpNote(draft, provider);
         if (draft.plan.hasChanges()) {
             draft.plan.notes.append(
                 Text::tr("at AWS the castle costs %1").arg(costOf(draft.castle).toText()));

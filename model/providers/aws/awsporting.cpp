@@ -98,6 +98,9 @@ void adaptToAws(Castle &replica)
         }
         fitToTypes(awsOf(replica), group);
     }
+    if (zonesOf(replica).size() > 1) {
+        replica.cluster.hasZoneLabels = true; // Longhorn spreads replicas by that label
+    }
     replica.cluster.endpoint = {.vip = {},
         .address = {},
         .dns = {},
@@ -149,6 +152,29 @@ void addMachineRows(const Castle &replica, QList<PortRow> &rows)
     }
 }
 
+void addIngressRows(const Castle &replica, QList<PortRow> &rows)
+{
+    using enum PortRow::Fate;
+    const AwsSettings settings = awsOf(replica);
+    rows.append({Changed,
+        u"components.traefik"_s,
+        Text::tr("ports 80 and 443 of that balancer; Traefik gets the visitor's address through "
+                 "the PROXY protocol")});
+    rows.append({Manual,
+        u"apps.*.host"_s,
+        settings.elasticIps.isEmpty()
+            ? Text::tr("add a CNAME record for the load balancer. Its name changes with each "
+                       "redeploy; set elasticIps for a fixed address")
+            : Text::tr("add A records for %1")
+                  .arg(addressTexts(settings.elasticIps).join(", "_L1))});
+    if (settings.webAccess.isEmpty()) {
+        rows.append({Manual,
+            u"providers.%1.webAccess"_s.arg(replica.providers.firstKey()),
+            Text::tr("every Ingress becomes public, also those meant for your home network; list "
+                     "the networks that may reach ports 80 and 443")});
+    }
+}
+
 void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> &rows)
 {
     using enum PortRow::Fate;
@@ -176,14 +202,8 @@ void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> 
             u"components.metallb"_s,
             Text::tr("left out: Services of type LoadBalancer, except the ingress, stay pending")});
     }
-    if (origin.components.traefik && !origin.components.traefik->isBehindTunnel) {
-        rows.append({Changed,
-            u"components.traefik"_s,
-            Text::tr("ports 80 and 443 of that balancer, open to the internet; applications see "
-                     "its address, not the visitor's")});
-        rows.append({Manual,
-            u"apps.*.host"_s,
-            Text::tr("lead home until you point them at the balancer, by CNAME")});
+    if (hasBalancedIngress(replica)) {
+        addIngressRows(replica, rows);
     }
     if (awsOf(replica).access.isEmpty()) {
         rows.append({Manual,
@@ -220,7 +240,8 @@ CloudTopology topologyOnAws(const Castle &replica)
     CloudTopology topology {.region = Text::tr("Region %1").arg(awsOf(replica).region),
         .network = kAwsNetwork,
         .balancer = u"Network Load Balancer"_s,
-        .isApiPublic = awsOf(replica).access.isEmpty()};
+        .isApiPublic = awsOf(replica).access.isEmpty(),
+        .webAccess = addressTexts(awsOf(replica).webAccess)};
     const QStringList zones = zonesOf(replica);
     constexpr int kSmallestVpc = 28; // validation reports more zones, or a smaller network
     if (!replica.networks.isEmpty() && zones.size() <= kMostZones
@@ -230,6 +251,23 @@ CloudTopology topologyOnAws(const Castle &replica)
         }
     }
     return topology;
+}
+
+CloudCharges chargesOnAws(const Castle &replica, const ObservedWorld &world)
+{
+    QList<ObservedVm> vms = world.vms;
+    vms.removeIf([&replica](const ObservedVm &vm) {
+        return !vm.claim || vm.claim->castleName != replica.name;
+    });
+    const AwsCost cost = costOf(replica, vms, !world.endpoint.isEmpty());
+    CloudCharges charges {{}, cost.dollarsPerHour, !cost.unpriced.isEmpty()};
+    if (!world.endpoint.isEmpty()) {
+        charges.resources.append(Text::tr("the load balancer"));
+    }
+    if (!vms.isEmpty()) {
+        charges.resources.append(Text::tr("%n instance(s) with disks", nullptr, int(vms.size())));
+    }
+    return charges;
 }
 
 } // namespace
@@ -242,7 +280,8 @@ const Porting &awsPorting()
         },
         adaptToAws,
         reportOnAws,
-        topologyOnAws};
+        topologyOnAws,
+        chargesOnAws};
     return kPorting;
 }
 

@@ -37,6 +37,11 @@ constexpr auto kAwsEntries = std::to_array<RuleEntry>({
         "AWS",
         QT_TRANSLATE_NOOP(
             "castello::RuleCatalogue", "a Talos that is too old, or kept from the internet")},
+    {"aws-web-access",
+        Severity::Warning,
+        "AWS",
+        QT_TRANSLATE_NOOP(
+            "castello::RuleCatalogue", "a webAccess list that blocks HTTP-01 challenges")},
     {"provider-region",
         Severity::Error,
         "AWS",
@@ -155,10 +160,10 @@ void checkInstanceTypes(const Castle &replica, Findings &findings)
     }
 }
 
-void checkAccess(const Castle &replica, Findings &findings)
+void checkAccess(
+    const Castle &replica, const QString &key, const QList<Cidr> &access, Findings &findings)
 {
-    const QStringList path {u"providers"_s, replica.providers.firstKey(), u"access"_s};
-    const QList<Cidr> access = awsOf(replica).access;
+    const QStringList path {u"providers"_s, replica.providers.firstKey(), key};
     const auto isPrivate = [](const Cidr &network) { // RFC 1918
         return std::ranges::any_of(std::array {u"10.0.0.0/8", u"172.16.0.0/12", u"192.168.0.0/16"},
             [&network](QStringView text) {
@@ -178,6 +183,32 @@ void checkAccess(const Castle &replica, Findings &findings)
                 path,
                 Text::tr("%1 cannot reach a VPC that has IPv4 only").arg(network.toString()));
         }
+    }
+}
+
+void checkLoadBalancer(const Castle &replica, Findings &findings)
+{
+    const AwsSettings settings = awsOf(replica);
+    const QString key = replica.providers.firstKey();
+    const auto isEverybody = [](const Cidr &network) { return network.prefixLength() == 0; };
+    if (const auto &certificates = replica.components.certManager; certificates
+        && certificates->challenge == AcmeChallenge::Http && hasBalancedIngress(replica)
+        && !settings.webAccess.isEmpty() && std::ranges::none_of(settings.webAccess, isEverybody)) {
+        findings.warning("aws-web-access",
+            {u"providers"_s, key, u"webAccess"_s},
+            Text::tr("Let's Encrypt cannot reach port 80, so HTTP-01 challenges fail; set "
+                     "components.certManager.challenge to a DNS provider"));
+    }
+    QStringList addresses = addressTexts(settings.elasticIps);
+    if (!addresses.isEmpty()
+        && (addresses.removeDuplicates() > 0 || addresses.size() != zonesOf(replica).size()
+            || std::ranges::contains(
+                settings.elasticIps, IpAddress::Family::Ipv6, &IpAddress::family))) {
+        findings.error("aws-network",
+            {u"providers"_s, key, u"elasticIps"_s},
+            Text::tr("The load balancer needs its own IPv4 address in each zone; list one Elastic "
+                     "IP for each of the zones %1")
+                .arg(zonesOf(replica).join(", "_L1)));
     }
 }
 
@@ -206,7 +237,9 @@ void checkAws(const Castle &replica, Findings &findings)
 {
     checkRegion(replica, findings);
     checkVpc(replica, findings);
-    checkAccess(replica, findings);
+    checkAccess(replica, u"access"_s, awsOf(replica).access, findings);
+    checkAccess(replica, u"webAccess"_s, awsOf(replica).webAccess, findings);
+    checkLoadBalancer(replica, findings);
     checkInstanceTypes(replica, findings);
     checkTalosAtAws(replica, findings);
 }

@@ -22,6 +22,8 @@ struct AwsSettings
     Architecture architecture
         = Architecture::Amd64; ///< of the instance types that Castello chooses
     QList<Cidr> access {}; ///< who reaches the APIs of Talos and Kubernetes; empty = everybody
+    QList<Cidr> webAccess {}; ///< who reaches ports 80 and 443; empty = everybody
+    QList<IpAddress> elasticIps {}; ///< the user's own, one for each zone; empty = AWS chooses
 
     friend bool operator==(const AwsSettings &, const AwsSettings &) = default;
 

@@ -21,6 +21,10 @@ constexpr double kSmallArm64 = 0.0168;
 constexpr double kBalancerPrice = 0.0225;
 constexpr double kAddressPrice = 0.005;
 constexpr double kGibibytePrice = 0.08; ///< a month, gp3
+// For each vCPU and hour above the baseline; t3 and t4g start in unlimited mode. Source: EC2 user
+// guide, "Unlimited mode for burstable performance instances".
+constexpr double kCreditAmd64 = 0.05;
+constexpr double kCreditArm64 = 0.04;
 
 /// Upwards.
 QList<KnownType> typesOf(Architecture architecture)
@@ -28,14 +32,43 @@ QList<KnownType> typesOf(Architecture architecture)
     const bool isArm = architecture == Architecture::Arm64;
     QList<KnownType> types;
     int factor = 1;
-    for (const QString &size : {u"small"_s, u"medium"_s, u"large"_s, u"xlarge"_s, u"2xlarge"_s}) {
+    for (const auto &[size, baseline] : {std::pair(u"small"_s, 0.2),
+             {u"medium"_s, 0.2},
+             {u"large"_s, 0.3},
+             {u"xlarge"_s, 0.4},
+             {u"2xlarge"_s, 0.4}}) {
+        const int cores = std::max(2, factor / 2);
         types.append({(isArm ? u"t4g."_s : u"t3."_s) + size,
-            std::max(2, factor / 2),
+            cores,
             Mebibytes::fromGibibytes(2 * factor),
-            (isArm ? kSmallArm64 : kSmallAmd64) * factor});
+            (isArm ? kSmallArm64 : kSmallAmd64) * factor,
+            (isArm ? kCreditArm64 : kCreditAmd64) * cores * (1 - baseline)});
         factor *= 2;
     }
     return types;
+}
+
+double balancerPrice(const Castle &replica)
+{
+    return kBalancerPrice + kAddressPrice * double(zonesOf(replica).size());
+}
+
+void addRunningInstance(AwsCost &cost, const QString &type)
+{
+    if (const auto known = knownType(type)) {
+        cost.dollarsPerHour += known->dollarsPerHour;
+        cost.creditsPerHour += known->creditsPerHour;
+    } else if (!type.isEmpty() && !cost.unpriced.contains(type)) {
+        cost.unpriced.append(type);
+    }
+    cost.dollarsPerHour += kAddressPrice;
+}
+
+void addDisks(AwsCost &cost, const QList<Mebibytes> &disks)
+{
+    for (const Mebibytes disk : disks) {
+        cost.dollarsPerHour += double(disk.count) / 1024 * kGibibytePrice / kHoursAMonth;
+    }
 }
 
 } // namespace
@@ -73,10 +106,14 @@ QString toString(Architecture architecture)
 
 QString AwsCost::toText() const
 {
-    const QString sum = Text::tr("about $%1 an hour, $%2 a month, without traffic: prices on "
-                                 "demand in us-east-1 of July 2026; Europe is about 15% dearer")
-                            .arg(QLocale().toString(dollarsPerHour, 'f', 2),
-                                QLocale().toString(dollarsPerHour * kHoursAMonth, 'f', 0));
+    QString sum = Text::tr("about $%1 an hour, $%2 a month, without traffic: prices on "
+                           "demand in us-east-1 of July 2026; Europe is about 15% dearer")
+                      .arg(QLocale().toString(dollarsPerHour, 'f', 2),
+                          QLocale().toString(dollarsPerHour * kHoursAMonth, 'f', 0));
+    if (creditsPerHour > 0) {
+        sum = Text::tr("%1. Under full CPU load, CPU credits add up to $%2 a month")
+                  .arg(sum, QLocale().toString(creditsPerHour * kHoursAMonth, 'f', 0));
+    }
     return unpriced.isEmpty() ? sum
                               : Text::tr("%1. On top comes %2, whose price Castello does not know")
                                     .arg(sum, unpriced.join(", "_L1));
@@ -84,18 +121,22 @@ QString AwsCost::toText() const
 
 AwsCost costOf(const Castle &replica)
 {
-    AwsCost cost {kBalancerPrice + kAddressPrice * double(zonesOf(replica).size())};
+    AwsCost cost {balancerPrice(replica)};
     for (const Machine &machine : machinesOf(replica)) {
-        const QString type = instanceTypeOf(awsOf(replica), machine);
-        if (const auto known = knownType(type)) {
-            cost.dollarsPerHour += known->dollarsPerHour;
-        } else if (!type.isEmpty() && !cost.unpriced.contains(type)) {
-            cost.unpriced.append(type);
+        addRunningInstance(cost, instanceTypeOf(awsOf(replica), machine));
+        addDisks(cost, volumeSizesOf(machine));
+    }
+    return cost;
+}
+
+AwsCost costOf(const Castle &replica, const QList<ObservedVm> &vms, bool hasBalancer)
+{
+    AwsCost cost {hasBalancer ? balancerPrice(replica) : 0};
+    for (const ObservedVm &vm : vms) {
+        if (vm.isRunning) {
+            addRunningInstance(cost, vm.aws.instanceType);
         }
-        cost.dollarsPerHour += kAddressPrice;
-        for (const Mebibytes disk : volumeSizesOf(machine)) {
-            cost.dollarsPerHour += double(disk.count) / 1024 * kGibibytePrice / kHoursAMonth;
-        }
+        addDisks(cost, vm.disks.values());
     }
     return cost;
 }

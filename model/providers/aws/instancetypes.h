@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/castle/machine.h"
+#include "model/plan/observed.h"
 
 namespace castello {
 
@@ -13,6 +14,7 @@ struct KnownType
     int cores = 0;
     Mebibytes memory;
     double dollarsPerHour = 0;
+    double creditsPerHour = 0; ///< dollars on top of that while all its vCPUs are busy
 };
 
 [[nodiscard]] std::optional<KnownType> knownType(const QString &name);
@@ -31,10 +33,13 @@ struct AwsCost
 {
     double dollarsPerHour = 0;
     QStringList unpriced {}; ///< types that are not in it
+    double creditsPerHour = 0; ///< as KnownType's
 
     /// Translated, with its method.
     [[nodiscard]] QString toText() const;
 };
 [[nodiscard]] AwsCost costOf(const Castle &replica);
+/// The same of the instances that exist, and of the balancer if it does.
+[[nodiscard]] AwsCost costOf(const Castle &replica, const QList<ObservedVm> &vms, bool hasBalancer);
 
 } // namespace castello

@@ -96,6 +96,7 @@ void addProxmoxToTofu(const TofuInput &input, TofuProject &project)
         project.files.append(
             {u"proxmox-%1.tf"_s.arg(hclNameOf(key)), tofuText(u"proxmox.tf"_s, words)});
         project.configs.append("talos_machine_configuration_apply."_L1 + hclNameOf(key));
+        project.vms.append("proxmox_virtual_environment_vm."_L1 + hclNameOf(key));
         imports.append(tofuText(u"takeover.tf"_s, words));
         authorities += certificatesAsPem(server.authority);
         if (installsFromIso(input, key)) {
@@ -106,6 +107,7 @@ void addProxmoxToTofu(const TofuInput &input, TofuProject &project)
         }
     }
     if (!input.living.isEmpty()) {
+        imports.append(tofuText(u"takeover-cluster.tf"_s, {}));
         project.files.append({u"takeover.tf"_s, imports.join('\n')});
     }
     if (!authorities.isEmpty()) {

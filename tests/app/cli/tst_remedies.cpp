@@ -77,7 +77,10 @@ private Q_SLOTS:
             for (const auto &match : quoted.globalMatch(texts.readElementText())) {
                 const CommandHelp *command = findCommand(match.captured(1).split(u' '));
                 commands += command != nullptr;
+                // Without a target, "provider check" checks Proxmox VE, which is what its texts
+                // mean.
                 if (command != nullptr && command->options.contains(u"provider"_s)
+                    && command->name != u"provider check"
                     && !match.captured().contains(u"--provider")) {
                     offenders.append(match.captured());
                 }

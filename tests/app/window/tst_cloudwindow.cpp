@@ -88,6 +88,9 @@ private Q_SLOTS:
         choose(stage, u"Lab (simulated)"_s);
         QTRY_VERIFY_WITH_TIMEOUT(workspace.live.world(), kLong);
         QVERIFY(workspace.live.world()->ownership.ours.isEmpty());
+        const auto *elsewhere = stage.window->findChild<QLabel *>(u"deployedElsewhere"_s);
+        QTRY_VERIFY(elsewhere->isVisible());
+        CASTELLO_SAYS(elsewhere->text(), u"Deployed at cloud: about $");
     }
 
     void aFailureSuggestsCommandsForItsPlace()

@@ -3,7 +3,9 @@
 #include "tests/backends/engine/castlestage.h"
 
 #include "backends/opening/lab/furniture.h"
+#include "backends/providers/aws/api/permissions.h"
 #include "backends/providers/aws/awsprovider.h"
+#include "model/providers/aws/awslayout.h"
 #include "model/providers/porting.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/guestwire.h"
@@ -54,8 +56,9 @@ CastleStage::CastleStage(Castle wanted)
     if (const Castle atHome = castleAt(castle); !atHome.replica) {
         furnish(universe.world, atHome);
     }
-    universe.cloud.api.logins[lab::Cloud::kKeyId.latin1()] = {kToken};
-    universe.cloud.guests.publish(castle.versions.talos);
+    universe.cloud.api.logins[lab::Cloud::kKeyId.latin1()]
+        = {.secret = kToken, .policy = aws::policyDocument()};
+    universe.cloud.at(universe.cloud.region.name).guests.publish(castle.versions.talos);
 }
 
 void CastleStage::connectToAws(Site &site, GuestWire &wire)
@@ -63,7 +66,9 @@ void CastleStage::connectToAws(Site &site, GuestWire &wire)
     const auto passes
         = [this, passes = wire.fate, tells = wire.arrived](const HttpRequest &request) {
               const QByteArray form = request.body.value_or(QByteArray());
-              const QString action = QUrlQuery(QString::fromUtf8(form)).queryItemValue(u"Action"_s);
+              const QUrlQuery query(QString::fromUtf8(form));
+              const QString action = (query.hasQueryItem(u"DryRun"_s) ? u"DryRun "_s : QString())
+                  + query.queryItemValue(u"Action"_s);
               const Fate met = passes(u"AWS "_s + action);
               if (met == Fate::Answered || met == Fate::AnswerLost) {
                   tells(u"AWS "_s + action);
@@ -73,10 +78,11 @@ void CastleStage::connectToAws(Site &site, GuestWire &wire)
               }
               return met;
           };
+    const QString region = awsOf(site.castle).region;
     const auto way = std::make_shared<Ec2Transport::Wire>(
-        universe.scheduler, universe.cloud.api, [] { return 20ms; }, passes);
+        universe.scheduler, universe.cloud.at(region).api, [] { return 20ms; }, passes);
     const auto client = aws::Client::create(
-        {.region = universe.cloud.region.name,
+        {.region = region,
             .keys = aws::fixedKeys({lab::Cloud::kKeyId.latin1(), Secret(kToken)}),
             .clock = site.clock,
             .jitter = [] { return 0.5; }},
@@ -86,7 +92,7 @@ void CastleStage::connectToAws(Site &site, GuestWire &wire)
     site.providers.insert(
         site.castle.replica->provider, makeAws(client.value(), site.castle, site.clock));
     wire.route = [this](const SocketAddress &dialled) {
-        const auto behind = universe.cloud.guests.route(dialled.host, dialled.port);
+        const auto behind = universe.cloud.route(dialled.host, dialled.port);
         return behind ? SocketAddress {behind->first.toString(), behind->second} : SocketAddress();
     };
 }

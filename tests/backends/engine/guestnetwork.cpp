@@ -99,8 +99,15 @@ public:
                 return failure(
                     ErrorCode::Unreachable, u"nobody listens at %1"_s.arg(self.m_ingress.host));
             }
-            return HttpResponse {
-                lab::serveIngress(self.m_host, self.m_wire->park, open->vmid).status, {}, {}, {}};
+            const auto served = lab::serveIngress(self.m_host, self.m_wire->park, open->vmid);
+            HttpResponse response {served.status,
+                {},
+                {{"Content-Length", QByteArray::number(served.body.size())}},
+                {}};
+            for (const auto &[name, value] : served.headers) {
+                response.headers.append({name, value});
+            }
+            return response;
         };
         return carry<HttpResponse>(m_wire,
             u"https://"_s + m_host + QString::fromLatin1(request.target),

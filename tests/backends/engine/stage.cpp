@@ -77,6 +77,7 @@ Async<StageOutcome> planAndRun(Stage *stage, Plan::Purpose purpose, std::stop_to
                     + (event.error ? event.error->toString() : event.message);
         }
     };
+    view.say = [stage](const QString &line) { stage->messages.append(line); };
     auto begun = site->clock->now();
     view.runBegins = [&](const PlannedWorld &) { begun = site->clock->now(); };
     view.runEnded = [&](const RunOutcome &) {

@@ -55,6 +55,7 @@ public:
     /// Sees each plan of run() before it is carried out; may be none.
     std::function<void(const Plan &)> confirmed;
     QString castleFile; ///< its name in Site::filesFolder; empty = none, as in a rehearsal
+    QStringList messages; ///< what the workflows of run() said outside their plans
 
     /// What becomes of a call that is made now (`POST /api2/json/nodes/pve/qemu`, `192.168.1.151
     /// Bootstrap`); may be none.

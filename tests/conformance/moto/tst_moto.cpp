@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/aws/api/permissions.h"
 #include "tests/backends/providers/aws/api/awslife.h"
 #include "tests/conformance/moto/motoserver.h"
 #include "tests/support/says.h"
@@ -25,9 +26,13 @@ private Q_SLOTS:
         }
         const auto started = m_moto.start();
         QVERIFY2(started, started ? "" : qPrintable(started.error().toString()));
-        // moto names a right after the service in the signature.
-        m_builder
-            = m_moto.addUser(u"builder"_s, neededRights().replaceInStrings(u"tag:", u"tagging:"));
+        // This test also makes calls that no deploy makes. moto names a permission after the
+        // service in the signature.
+        const QStringList others
+            = u"ec2:Describe* ec2:GetConsoleOutput ec2:ModifyVpcAttribute tagging:GetResources "
+              "elasticloadbalancing:DeleteListener elasticloadbalancing:DeregisterTargets "
+              "elasticloadbalancing:DescribeLoadBalancerAttributes"_s.split(u' ');
+        m_builder = m_moto.addUser(u"builder"_s, neededPermissions() + others);
         m_onlooker = m_moto.addUser(u"onlooker"_s, {u"ec2:Describe*"_s});
         m_moto.checkRights();
     }

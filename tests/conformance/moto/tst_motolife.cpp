@@ -6,6 +6,7 @@
 #include "backends/providers/aws/api/balancers.h"
 #include "backends/providers/aws/api/instances.h"
 #include "backends/providers/aws/api/network.h"
+#include "backends/providers/aws/api/permissions.h"
 #include "backends/providers/aws/api/securitygroups.h"
 #include "backends/providers/aws/awsprovider.h"
 #include "tests/backends/engine/guestwire.h"
@@ -191,8 +192,7 @@ private Q_SLOTS:
         }
         MotoServer moto;
         QVERIFY(moto.start());
-        const auto keys = moto.addUser(
-            u"builder"_s, aws::neededRights().replaceInStrings(u"tag:", u"tagging:"));
+        const auto keys = moto.addUser(u"builder"_s, aws::neededPermissions());
         moto.checkRights();
         const aws::Tags foreign {{u"Name"_s, u"tazlab-cloud"_s}};
         QVERIFY(await(

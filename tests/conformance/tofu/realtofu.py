@@ -11,19 +11,21 @@ import urllib.request
 PROVIDERS = ("bpg/proxmox", "siderolabs/talos", "carlpett/sops")
 
 
-def missing():
+def missing(providers=PROVIDERS):
     """The programs that are not on the PATH."""
-    wanted = ["tofu", *(f"terraform-provider-{name.split('/')[1]}" for name in PROVIDERS)]
+    wanted = ["tofu", *(f"terraform-provider-{name.split('/')[1]}" for name in providers)]
     return [program for program in wanted if not shutil.which(program)]
 
 
 class Project:
+    providers = PROVIDERS
+
     def __init__(self, bench, castle, name="tofu"):
         self.bench, self.castle, self.folder = bench, castle, bench.folder / name
         self.last = None  # what says() summed up
         self.settings = bench.folder / "tofurc"
-        places = (pathlib.Path(shutil.which(f"terraform-provider-{name.split('/')[1]}")).parent for name in PROVIDERS)
-        overrides = "".join(f'"{name}" = "{place}"\n' for name, place in zip(PROVIDERS, places, strict=True))
+        places = (pathlib.Path(shutil.which(f"terraform-provider-{name.split('/')[1]}")).parent for name in self.providers)
+        overrides = "".join(f'"{name}" = "{place}"\n' for name, place in zip(self.providers, places, strict=True))
         self.settings.write_text(f"provider_installation {{\ndev_overrides {{\n{overrides}}}\n}}\n")
 
     def export(self):

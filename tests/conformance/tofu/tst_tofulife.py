@@ -88,6 +88,7 @@ class SideBySide(TofuCase):
         for name in ("takeover.tf", "takeover.auto.tfvars"):
             (self.project.folder / name).unlink()
         self.ok(self.project.run("import", "talos_machine_bootstrap.cluster[0]", "machine_bootstrap"))
+        self.ok(self.project.run("import", "terraform_data.cluster[0]", "cluster"))
         self.project.apply()
         self.assertEqual(self.project.says("plan"), NOTHING, self.project.last)
         self.assertIn("No changes", self.castello("plan").out)

@@ -81,11 +81,13 @@ keys:
   providers.home.linkedClone: {to: false, noEffect: how new VMs get their disk, with: {providers.home.template: talos}}
   providers.home.image: {to: iso, noEffect: how new VMs get their disk}
   providers.home.imageTransfer: {to: upload, noEffect: how new VMs get their disk}
-  providers.cloud.region: {to: eu-west-1, noEffect: it selects another cluster and the lab has only one region, variant: aws}
+  providers.cloud.region: {to: eu-west-1, gives: refusal, variant: aws}
   providers.cloud.credentials: {to: other, noEffect: how this computer logs in, variant: aws}
   providers.cloud.zones: {to: [b], gives: refusal, variant: aws}
   providers.cloud.architecture: {to: arm64, gives: refusal, variant: aws}
   providers.cloud.access: {to: [203.0.113.0/24], gives: step, variant: aws}
+  providers.cloud.webAccess: {to: [203.0.113.0/24], gives: step, variant: aws}
+  providers.cloud.elasticIps: {to: [203.0.113.10], gives: note, variant: aws}
   groups.worker.id: {to: other, gives: step}
   groups.worker.role: {to: controlplane, gives: refusal}
   groups.worker.count: {to: 3, gives: step}

@@ -70,6 +70,19 @@ inline QList<BrokenCastle> brokenCastles()
         u"aws-network"_s,
         cloud + inCloud + u"providers.cloud.access = [192.168.1.0/24]"_s,
         u"providers.cloud.access"_s);
+    row("web access from the LAN alone",
+        u"aws-network"_s,
+        cloud + inCloud + u"providers.cloud.webAccess = [192.168.1.0/24]"_s,
+        u"providers.cloud.webAccess"_s);
+    row("web access that shuts out Let's Encrypt",
+        u"aws-web-access"_s,
+        cloud + inCloud
+            + u"providers.cloud.webAccess = [203.0.113.0/24]\ncomponents.metallb = {pool: 192.168.1.240-192.168.1.250}\ncomponents.traefik = {}\ncomponents.certManager = {email: me@tazlab.net}"_s,
+        u"providers.cloud.webAccess"_s);
+    row("two Elastic IPs for one zone",
+        u"aws-network"_s,
+        cloud + inCloud + u"providers.cloud.elasticIps = [203.0.113.10, 203.0.113.11]"_s,
+        u"providers.cloud.elasticIps"_s);
     row("a VPC that is too large",
         u"aws-network"_s,
         cloud + inCloud + u"networks.lan.cidr = 192.168.0.0/15"_s,

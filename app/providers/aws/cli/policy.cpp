@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands.h"
-#include "app/providers/aws/iampolicy.h"
+#include "backends/providers/aws/api/permissions.h"
 
 namespace castello::cli {
 
 Async<int> awsPolicy(Arguments, const Console *console, std::stop_token)
 {
-    console->print(iamPolicy());
+    console->print(aws::policyText());
     co_return 0;
 }
 

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/providers/aws/window/credentialsdialog.h"
 
-#include "app/providers/aws/iampolicy.h"
 #include "app/run/sidejob.h"
 #include "app/widgets/formdialog.h"
 #include "app/workspace.h"
 #include "backends/providers/aws/api/keysource.h"
+#include "backends/providers/aws/api/permissions.h"
 #include "backends/providers/credentials.h"
 #include "model/base/text.h"
 #include "model/castle/leafwriter.h"
@@ -55,7 +55,7 @@ public:
         connect(addButton(u"awsPolicy"_s, Text::tr("Copy the IAM policy")),
             &QPushButton::clicked,
             this,
-            [] { QGuiApplication::clipboard()->setText(iamPolicy()); });
+            [] { QGuiApplication::clipboard()->setText(aws::policyText()); });
     }
 
     void accept() override

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/secretinput.h"
@@ -100,38 +101,22 @@ Async<QList<Diagnostic>> checkProvider(Castle castle,
 
 } // namespace
 
-Async<int> providerCheck(Arguments arguments, const Console *console, std::stop_token stop)
+Async<QList<Diagnostic>> checkOwnServers(
+    Arguments arguments, Castle castle, const Console *console, std::stop_token stop)
 {
-    const auto opened = openCastle(arguments.positional.first(), *console);
-    if (!opened) {
-        co_return std::unexpected(opened.error());
-    }
     const auto keys = openKeyStore(arguments);
     if (!keys) {
         co_return std::unexpected(keys.error());
     }
     QList<Diagnostic> findings;
-    for (const QString &key : providersOf<ProxmoxSettings>(opened->castle).keys()) {
-        const auto found = co_await checkProvider(opened->castle, key, *keys, console, stop);
+    for (const QString &key : providersOf<ProxmoxSettings>(castle).keys()) {
+        const auto found = co_await checkProvider(castle, key, *keys, console, stop);
         if (!found) {
             co_return std::unexpected(Error(found.error()).within(u"providers."_s + key));
         }
         findings += *found;
     }
-    console->show(findings, arguments.positional.first());
-    QJsonArray list;
-    for (const Diagnostic &finding : std::as_const(findings)) {
-        list.append(QJsonObject {{u"rule"_s, finding.rule},
-            {u"subject"_s, finding.subject},
-            {u"summary"_s, finding.summary},
-            {u"detail"_s, finding.detail}});
-    }
-    console->printJson({{u"findings"_s, list}});
-    if (hasErrors(findings)) {
-        co_return 1;
-    }
-    console->print(Text::tr("A deploy has what it needs there."));
-    co_return 0;
+    co_return findings;
 }
 
 Async<int> providerCommands(Arguments arguments, const Console *console, std::stop_token)

@@ -111,7 +111,10 @@ Reply describeTypes(Region &region, const Form &form)
             + element("vCpuInfo", fields({{"defaultVCpus", QString::number(type.vcpuCount)}}))
             + element("memoryInfo", fields({{"sizeInMiB", QString::number(type.memory.count)}}))
             + element("processorInfo",
-                element("supportedArchitectures", element("item", type.architecture)));
+                element("supportedArchitectures", element("item", type.architecture)))
+            + element("supportedBootModes",
+                fields(
+                    {{"item", u"legacy-bios"_s}, {"item", type.hasUefi ? u"uefi"_s : QString()}}));
         items.append({name, {}, {}, xml});
     }
     return listItems(
@@ -147,11 +150,29 @@ Reply describeImages(Region &region, const Form &form)
                                 {"architecture", image.architecture},
                                 {"rootDeviceName", u"/dev/xvda"_s}})
             + element("blockDeviceMapping", element("item", disk));
-        if (owners.isEmpty() || owners.contains(image.owner)) {
+        const bool isHidden = image.isDeprecated && form.text("IncludeDeprecated") != u"true";
+        if (!isHidden && (owners.isEmpty() || owners.contains(image.owner))) {
             items.append({id, {}, {image.name, u"available"_s}, xml});
         }
     }
     return listItems(region, form, {"imagesSet", {u"name"_s, u"state"_s}}, items);
+}
+
+Item addressItem(const Region &region, const ElasticIp &elastic)
+{
+    const auto holder = std::ranges::find(region.cards, elastic.address, &Card::publicAddress);
+    return {elastic.id,
+        elastic.tags,
+        {elastic.address.toString()},
+        fields({{"publicIp", elastic.address.toString()},
+            {"allocationId", elastic.id},
+            {"networkInterfaceId", holder == region.cards.end() ? QString() : holder->id}})};
+}
+
+Reply describeAddresses(Region &region, const Form &form)
+{
+    return describe(
+        region, form, {"addressesSet", {u"public-ip"_s}}, region.elasticIps, addressItem);
 }
 
 } // namespace
@@ -162,6 +183,7 @@ QList<Action> accountActions()
         {"servicequotas", "GetServiceQuota", getServiceQuota},
         {"tagging", "GetResources", getResources},
         {"ec2", "CreateTags", createTags},
+        {"ec2", "DescribeAddresses", describeAddresses},
         {"ec2", "DescribeAvailabilityZones", describeZones},
         {"ec2", "DescribeInstanceTypes", describeTypes},
         {"ec2", "DescribeInstanceTypeOfferings", describeOfferings},

@@ -13,8 +13,18 @@ QString balancerXml(const Region &region, const Balancer &balancer)
 {
     QString zones;
     for (const QString &subnet : balancer.subnets) {
-        zones += element(
-            "member", fields({{"ZoneName", region.subnets[subnet].zone}, {"SubnetId", subnet}}));
+        QString addresses;
+        for (const Card &card : region.cards) {
+            if (card.balancer == balancer.id && card.subnet == subnet
+                && std::ranges::contains(
+                    region.elasticIps, card.publicAddress, &ElasticIp::address)) {
+                addresses
+                    += element("member", fields({{"IpAddress", card.publicAddress->toString()}}));
+            }
+        }
+        zones += element("member",
+            fields({{"ZoneName", region.subnets[subnet].zone}, {"SubnetId", subnet}})
+                + element("LoadBalancerAddresses", addresses));
     }
     return fields({{"LoadBalancerArn", balancer.id},
                {"LoadBalancerName", balancer.name},
@@ -32,13 +42,32 @@ Reply describeBalancers(Region &region, const Form &form)
     return describeNamed(region, form, listing, region.balancers, balancerXml);
 }
 
+QStringList subnetsOf(const Form &form)
+{
+    QStringList subnets = form.list("Subnets.member");
+    for (const Form &mapping : form.each("SubnetMappings.member")) {
+        subnets.append(mapping.text("SubnetId"));
+    }
+    return subnets;
+}
+
+Granted<IpAddress> freeElasticIp(Region &region, const QString &allocation)
+{
+    CASTELLO_EC2_TRY(elastic, find(region, region.elasticIps, allocation, "AllocationIdNotFound"));
+    if (std::ranges::contains(region.cards, elastic->address, &Card::publicAddress)) {
+        return refuse("ResourceInUse", u"The allocation IDs are not available for use"_s);
+    }
+    return elastic->address;
+}
+
 /// One in each of the form's subnets.
 Granted<QList<Card>> balancerCards(Region &region, const Form &form)
 {
     CASTELLO_EC2_TRY(group,
         find(region, region.groups, form.text("SecurityGroups.member.1"), "InvalidSecurityGroup"));
     QList<Card> cards;
-    for (const QString &id : form.list("Subnets.member")) {
+    const QList<Form> mappings = form.each("SubnetMappings.member");
+    for (const QString &id : subnetsOf(form)) {
         CASTELLO_EC2_TRY(subnet, find(region, region.subnets, id, "SubnetNotFound"));
         const auto address = region.freeAddress(*subnet);
         if (!address || subnet->vpc != group->vpc
@@ -46,7 +75,12 @@ Granted<QList<Card>> balancerCards(Region &region, const Form &form)
             return refuse("InvalidSubnet",
                 u"%1 is full, of another VPC, or has no internet gateway"_s.arg(id));
         }
-        cards.append({{}, subnet->vpc, id, group->id, *address});
+        Card card {{}, subnet->vpc, id, group->id, *address};
+        if (const Form mapping = mappings.value(cards.size()); mapping.has("AllocationId")) {
+            CASTELLO_EC2_TRY(elastic, freeElasticIp(region, mapping.text("AllocationId")));
+            card.publicAddress = elastic;
+        }
+        cards.append(card);
     }
     if (cards.isEmpty()) {
         return refuse("ValidationError", u"At least one subnet must be specified"_s);
@@ -61,7 +95,11 @@ Reply createBalancer(Region &region, const Form &form)
         return refuse(
             "ValidationError", u"The name begins with 'internal-', or the type is not 'network'"_s);
     }
-    const QStringList subnets = form.list("Subnets.member");
+    if (region.habits.restriction == Restriction::NoBalancers) {
+        return refuse("OperationNotPermitted",
+            u"This AWS account currently does not support creating load balancers."_s);
+    }
+    const QStringList subnets = subnetsOf(form);
     const QString group = form.text("SecurityGroups.member.1");
     auto found = std::ranges::find(region.balancers, name, &Balancer::name);
     if (found == region.balancers.end()) {
@@ -77,7 +115,7 @@ Reply createBalancer(Region &region, const Form &form)
         for (Card card : cards) {
             static_cast<Thing &>(card) = region.newThing(u"eni-"_s);
             card.balancer = thing.id;
-            card.publicAddress = region.newPublicAddress();
+            card.publicAddress = card.publicAddress.value_or(region.newPublicAddress());
             region.cards.insert(card.id, card);
         }
     } else if (found->subnets != subnets || found->group != group) {

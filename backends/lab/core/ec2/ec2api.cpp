@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/lab/core/ec2/ec2api.h"
 
+#include "backends/lab/core/ec2/iam.h"
+#include "backends/lab/core/ec2/instancelife.h"
+
 #include <QDateTime>
 #include <QJsonDocument>
 #include <QLocale>
@@ -95,7 +98,20 @@ Reply Ec2Api::reply(const Request &request, const QString &action, const Form &f
             u"You are not authorized to perform this operation."_s,
             403);
     }
+    for (const QString &permission : permissionsOf(service, action, form)) {
+        checkedPermissions.insert(permission);
+        if (login.policy && !allows(*login.policy, permission)) {
+            return refuse(isEc2 ? "UnauthorizedOperation" : "AccessDenied",
+                u"User: arn:aws:iam::%1:user/lab is not authorized to perform: %2"_s.arg(
+                    m_region.account, permission),
+                403);
+        }
+    }
     if (isEc2 && form.text("DryRun") == u"true") {
+        if (const auto refusal = restrictionOn(m_region, form.text("InstanceType"));
+            refusal && action == u"RunInstances" && m_region.habits.dryRunsShowRestriction) {
+            return std::unexpected(*refusal);
+        }
         return refuse(
             "DryRunOperation", u"Request would have succeeded, but DryRun flag is set."_s, 412);
     }

@@ -40,6 +40,7 @@ public:
     Allowance reads {100, 20}; ///< of each service
     Allowance changes {50, 5};
     QList<Fault> faults; ///< each comes once
+    QSet<QString> checkedPermissions; ///< of all requests so far
 
 private:
     [[nodiscard]] Reply reply(const Request &request, const QString &action, const Form &form);

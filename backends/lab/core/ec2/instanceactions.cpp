@@ -50,6 +50,7 @@ Item instanceItem(const Region &region, const Instance &instance)
               {"launchTime", started.toString(Qt::ISODateWithMs)},
               {"instanceLifecycle", instance.isSpot ? u"spot"_s : QString()}})
         + element("instanceState", fields({{"name", stateNameOf(instance)}}))
+        + element("stateReason", fields({{"message", instance.stateReason}}))
         + element("placement", fields({{"availabilityZone", instance.zone}}))
         + element("blockDeviceMapping", disks) + tagSet(instance.tags);
     return {instance.id,
@@ -96,6 +97,12 @@ Reply startInstances(Region &region, const Form &form)
         }
         if (instance->state != Instance::State::Stopped) {
             return notInThatState(*instance);
+        }
+        if (instance->resizedAt
+            && region.scheduler.now() < *instance->resizedAt + region.habits.launchPlanLag) {
+            return refuse("InvalidParameterValue",
+                u"LaunchPlan instance type does not match attribute value %1"_s.arg(
+                    instance->type));
         }
         if (const auto lack
             = lackOfRoom(region, instance->zone, instance->type, instance->isSpot)) {
@@ -160,6 +167,7 @@ Reply modifyInstanceAttribute(Region &region, const Form &form)
         return notInThatState(*instance);
     }
     instance->type = type;
+    instance->resizedAt = region.scheduler.now();
     return done();
 }
 

@@ -76,6 +76,9 @@ Granted<QList<Volume>> disksOf(const Region &region, const Form &form)
     if (region.types[form.text("InstanceType")].architecture != image->architecture) {
         return refuse("InvalidParameterValue", u"There is no such instance type for this image."_s);
     }
+    if (!region.types[form.text("InstanceType")].hasUefi) {
+        return refuse("InvalidParameterValue", u"The instance type does not support UEFI."_s);
+    }
     QList<Volume> disks {{{}, {}, kRootDevice, image->size, true}};
     for (const Form &mapping : form.each("BlockDeviceMapping")) {
         const Volume disk {{},
@@ -146,7 +149,14 @@ QString build(Region &region, const Form &form, Card card, QList<Volume> disks)
         disk.instance = instance.id;
         region.volumes.insert(disk.id, disk);
     }
-    start(region, *region.instances.insert(instance.id, instance));
+    Instance &launched = *region.instances.insert(instance.id, instance);
+    if (region.habits.restriction == Restriction::OwnEbsKey) {
+        launched.stateReason
+            = u"Client.InvalidKMSKey.InvalidState: The KMS key provided is in an incorrect state"_s;
+        terminate(region, launched);
+    } else {
+        start(region, launched);
+    }
     return instance.id;
 }
 
@@ -166,6 +176,9 @@ Granted<QString> launch(Region &region, const Form &form)
     if (QByteArray::fromBase64(form.text("UserData").toLatin1()).size() > kLongestUserData) {
         return refuse("InvalidParameterValue", u"User data is limited to 16384 bytes"_s);
     }
+    if (const auto refusal = restrictionOn(region, form.text("InstanceType"))) {
+        return std::unexpected(*refusal);
+    }
     CASTELLO_EC2_TRY(disks, disksOf(region, form));
     CASTELLO_EC2_TRY(card, cardOf(region, form));
     if (const auto lack = lackOfRoom(region,
@@ -175,6 +188,21 @@ Granted<QString> launch(Region &region, const Form &form)
         return std::unexpected(*lack);
     }
     return build(region, form, card, disks);
+}
+
+std::optional<Refusal> restrictionOn(const Region &region, const QString &type)
+{
+    static const QStringList freeTier
+        = u"t3.micro t3.small t4g.micro t4g.small c7i-flex.large m7i-flex.large"_s.split(u' ');
+    if (region.habits.restriction == Restriction::FreePlan && !freeTier.contains(type)) {
+        return Refusal {u"InvalidParameterCombination"_s,
+            u"The specified instance type is not eligible for Free Tier."_s};
+    }
+    if (region.habits.restriction == Restriction::Unverified) {
+        return Refusal {u"PendingVerification"_s,
+            u"Your request for accessing resources in this region is being validated."_s};
+    }
+    return std::nullopt;
 }
 
 std::optional<Refusal> lackOfRoom(

@@ -11,6 +11,9 @@ namespace castello::lab::ec2 {
 /// What RunInstances does: the id of the new instance, or of the one that its token has made.
 [[nodiscard]] Granted<QString> launch(Region &region, const Form &form);
 
+/// Why the account may not launch an instance of this type at all.
+[[nodiscard]] std::optional<Refusal> restrictionOn(const Region &region, const QString &type);
+
 /// Why one more of this type cannot run in the zone now: offering, quota, capacity.
 [[nodiscard]] std::optional<Refusal> lackOfRoom(
     const Region &region, const QString &zone, const QString &type, bool isSpot);

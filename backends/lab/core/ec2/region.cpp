@@ -8,8 +8,10 @@ namespace castello::lab::ec2 {
 
 using namespace Qt::StringLiterals;
 
-Region::Region(Scheduler &time)
+Region::Region(Scheduler &time, quint64 number)
     : scheduler(time)
+    , m_lastId(number * 0x40000)
+    , m_publicAddresses(number * 0x1000)
 {
     const auto addSize = [this](const QString &size, int vcpuCount, int gibibytes) {
         const auto memory = Mebibytes::fromGibibytes(gibibytes);
@@ -22,6 +24,8 @@ Region::Region(Scheduler &time)
     addSize(u"large"_s, 2, 8);
     addSize(u"xlarge"_s, 4, 16);
     addSize(u"2xlarge"_s, 8, 32);
+    types.insert(u"t2.medium"_s, {2, Mebibytes::fromGibibytes(4), u"x86_64"_s, false});
+    types.insert(u"m4.large"_s, {2, Mebibytes::fromGibibytes(8), u"x86_64"_s, false});
 }
 
 QStringList Region::zones() const

@@ -105,6 +105,8 @@ struct Instance : Thing
     bool isProtected = false;
     State state = State::Pending;
     Scheduler::Time startedAt {};
+    std::optional<Scheduler::Time> resizedAt {};
+    QString stateReason {};
 };
 
 struct Balancer : Thing
@@ -115,6 +117,11 @@ struct Balancer : Thing
     QStringList subnets;
     QString group;
     QMap<QString, QString> attributes;
+};
+
+struct ElasticIp : Thing
+{
+    IpAddress address;
 };
 
 struct Target
@@ -146,6 +153,7 @@ struct Image
     QString owner;
     QString architecture; ///< `x86_64`, `arm64`
     Mebibytes size;
+    bool isDeprecated = false;
 };
 
 struct InstanceType
@@ -153,6 +161,16 @@ struct InstanceType
     int vcpuCount = 0;
     Mebibytes memory;
     QString architecture;
+    bool hasUefi = true;
+};
+
+/// A limit that AWS puts on a whole account.
+enum class Restriction {
+    None,
+    FreePlan, ///< it may launch only the instance types of the Free Tier
+    Unverified, ///< its first launch in the region is being verified
+    NoBalancers,
+    OwnEbsKey, ///< its default EBS key is a KMS key that the caller may not use
 };
 
 /// How long things take, and how much there is.
@@ -165,10 +183,13 @@ struct Habits
     std::chrono::seconds provisioning {180}; ///< of a balancer
     std::chrono::seconds firstHealthChecks {30};
     std::chrono::seconds balancerCardsStay {180};
+    std::chrono::seconds launchPlanLag {0}; ///< a start fails for so long after a change of type
     /// How much faster than life the clock goes. A signature holds for five minutes of real time: a
     /// busy computer may take seconds over one request.
     double speed = 1;
     int vcpuQuota = 5;
+    Restriction restriction = Restriction::None;
+    bool dryRunsShowRestriction = true;
     int longestPage = 1000;
     QSet<std::pair<QString, QString>> soldOut; ///< zone and type
     QSet<std::pair<QString, QString>> notOffered; ///< zone and type
@@ -198,7 +219,8 @@ public:
 /// outlives the scheduler's last event.
 struct Region
 {
-    explicit Region(Scheduler &time);
+    /// Regions with different numbers never give the same id or public address.
+    explicit Region(Scheduler &time, quint64 number = 0);
     Region(const Region &) = delete;
     Region &operator=(const Region &) = delete;
 
@@ -221,6 +243,7 @@ struct Region
     QMap<QString, Balancer> balancers;
     QMap<QString, TargetGroup> targetGroups;
     QMap<QString, Listener> listeners;
+    QMap<QString, ElasticIp> elasticIps; ///< the user's own; `everything` leaves them out
 
     [[nodiscard]] QStringList zones() const;
     /// With an id that begins with `prefix`, and that was never given before.

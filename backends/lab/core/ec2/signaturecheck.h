@@ -23,6 +23,7 @@ struct Login
     QByteArray sessionToken {};
     std::optional<Scheduler::Time> expiry {};
     QSet<QString> denied {}; ///< actions: `RunInstances`
+    std::optional<QJsonObject> policy {}; ///< an IAM policy document; none = an administrator
 };
 
 using Logins = QMap<QByteArray, Login>; ///< by the key's id

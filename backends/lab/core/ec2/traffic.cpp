@@ -38,7 +38,9 @@ std::optional<Destination> behindListener(const Region &region, const Listener &
     const TargetGroup group = region.targetGroups[listener.targetGroup];
     for (const Target &target : group.targets) {
         if (stateOf(region, group, target) == TargetState::Healthy) {
-            return Destination {target.instance, target.port};
+            return Destination {target.instance,
+                target.port,
+                group.attributes.value(QStringLiteral("proxy_protocol_v2.enabled")) == u"true"};
         }
     }
     return std::nullopt;
@@ -82,7 +84,7 @@ std::optional<Destination> reach(
         return hasWayOut(region, vpc, from) && admits(region.groups[group], port, from);
     };
     for (const Card &card : region.cards) {
-        if (card.publicAddress && card.publicAddress->toString() == host
+        if (card.balancer.isEmpty() && card.publicAddress && card.publicAddress->toString() == host
             && region.instances[card.instance].state == Instance::State::Running
             && isOpen(card.vpc, card.group)) {
             return Destination {card.instance, port};
@@ -90,7 +92,11 @@ std::optional<Destination> reach(
     }
     for (const Listener &listener : region.listeners) {
         const Balancer balancer = region.balancers[listener.balancer];
-        if (balancer.dnsName == host && listener.port == port
+        const bool hasAddress = std::ranges::any_of(region.cards, [&](const Card &card) {
+            return card.balancer == balancer.id && card.publicAddress
+                && card.publicAddress->toString() == host;
+        });
+        if ((balancer.dnsName == host || hasAddress) && listener.port == port
             && isOpen(balancer.vpc, balancer.group)) {
             return behindListener(region, listener);
         }

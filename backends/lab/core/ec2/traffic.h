@@ -18,10 +18,11 @@ struct Destination
 {
     QString instance;
     int port = 0;
+    bool hasProxyHeader = false; ///< the connection begins with a header of the PROXY protocol
     friend bool operator==(const Destination &, const Destination &) = default;
 };
 
-/// From an address on the internet to an instance's public address or a balancer's name; a
+/// From an address on the internet to an instance's public address or to a balancer; a
 /// balancer takes its first healthy target. Nothing = silence.
 [[nodiscard]] std::optional<Destination> reach(
     const Region &region, const IpAddress &from, const QString &host, int port);

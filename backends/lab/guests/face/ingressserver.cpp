@@ -15,9 +15,15 @@ HttpResponse serveIngress(const QString &host, GuestPark &park, int vmid)
     HttpResponse response;
 
     response.status = cluster != nullptr ? ingressStatus(cluster->objects, host) : 503;
-    response.reason = response.status == 200 ? "OK"
-        : response.status == 404             ? "Not Found"
-                                             : "Service Unavailable";
+    if (response.status == 200 && park.mishaps.hits(Mishap::FailingWebsite, host)) {
+        response.status = 500;
+    }
+    response.reason = response.status == 200 ? "OK" : "Error";
+    if (response.status == 404) { // as Traefik 3.7.1 answers without a router
+        response.headers = {
+            {"Content-Type", "text/plain; charset=utf-8"}, {"X-Content-Type-Options", "nosniff"}};
+        response.body = "404 page not found\n";
+    }
     return response;
 }
 

@@ -14,6 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Only the lab has this status field. It stands for the arguments of the running pods.
+constexpr auto kProxyProtocolField = "labProxyProtocol"_L1;
+
 ObjectKey traefikService()
 {
     return {u"v1"_s, u"Service"_s, u"traefik"_s, u"traefik"_s};
@@ -44,7 +47,7 @@ int statusOfBackend(const ObjectStore &objects, const QString &space, const QJso
         return wanted[u"name"].isString() ? port[u"name"] == wanted[u"name"]
                                           : port[u"port"] == wanted[u"number"];
     };
-    if (service == nullptr
+    if (service == nullptr || service->value(u"spec")[u"type"] == "ExternalName"_L1
         || std::ranges::none_of(service->value(u"spec")[u"ports"].toArray(), isMeant)) {
         return 404;
     }
@@ -72,7 +75,11 @@ void keepTraefikService(ObjectStore &objects, const QJsonObject &release, Schedu
     if (!address.isEmpty()) {
         balancer[u"ingress"] = QJsonArray {QJsonObject {{u"ip"_s, address}}};
     }
-    objects.setStatus(traefikService(), {{u"loadBalancer"_s, balancer}});
+    QJsonObject status {{u"loadBalancer"_s, balancer}};
+    if (values[u"ports"][u"websecure"][u"proxyProtocol"][u"trustedIPs"].isArray()) {
+        status.insert(kProxyProtocolField, true);
+    }
+    objects.setStatus(traefikService(), status);
 }
 
 void removeTraefikService(ObjectStore &objects)
@@ -89,7 +96,8 @@ TraefikPorts traefikPorts(const ObjectStore &objects)
     const auto address
         = IpAddress::parse((*service)[u"status"][u"loadBalancer"][u"ingress"][0][u"ip"].toString());
     return {quint16((*service)[u"spec"][u"ports"][0][u"nodePort"].toInt()),
-        address ? std::optional(*address) : std::nullopt};
+        address ? std::optional(*address) : std::nullopt,
+        (*service)[u"status"][kProxyProtocolField].toBool()};
 }
 
 int ingressStatus(const ObjectStore &objects, const QString &host)

@@ -19,11 +19,13 @@ struct TraefikPorts
 {
     quint16 nodePort = 0; ///< of every machine; 0 = none that anybody knows
     std::optional<IpAddress> address; ///< with port 443
+    bool acceptsProxyProtocol = false;
 };
 [[nodiscard]] TraefikPorts traefikPorts(const ObjectStore &objects);
 
-/// Of a request for this host: 404 without an Ingress, its Service or that port; 503 while no pod
-/// behind that is ready (`allowEmptyServices`, on since chart 31); else 200. Source: Traefik v3,
+/// Of a request for this host: 404 without an Ingress, its Service or that port, and for an
+/// ExternalName Service, which Traefik refuses by default; 503 while no pod behind that is ready
+/// (`allowEmptyServices`, on since chart 31); else 200. Source: Traefik v3,
 /// pkg/provider/kubernetes/ingress/kubernetes.go.
 [[nodiscard]] int ingressStatus(const ObjectStore &objects, const QString &host);
 

@@ -13,6 +13,7 @@ target_sources(castello_aws_api PRIVATE
     keyprocess.cpp
     keysource.cpp
     network.cpp
+    permissions.cpp
     profiles.cpp
     refusals.cpp
     securitygroups.cpp

@@ -32,27 +32,6 @@ QJsonObject tagQuestion(const QString &key, const QString &value)
 
 } // namespace
 
-QStringList neededRights()
-{
-    QStringList rights {u"servicequotas:GetServiceQuota"_s, u"tag:GetResources"_s};
-    const auto add = [&rights](const QString &service, const QString &actions) {
-        for (const QString &action : actions.split(u' ')) {
-            rights.append(service + u':' + action);
-        }
-    };
-    add(u"ec2"_s,
-        u"Describe* GetConsoleOutput CreateTags RunInstances StartInstances StopInstances "
-        "TerminateInstances ModifyInstanceAttribute CreateVpc ModifyVpcAttribute DeleteVpc "
-        "CreateSubnet DeleteSubnet CreateInternetGateway AttachInternetGateway "
-        "DetachInternetGateway DeleteInternetGateway CreateRoute CreateSecurityGroup "
-        "DeleteSecurityGroup AuthorizeSecurityGroupIngress RevokeSecurityGroupIngress"_s);
-    add(u"elasticloadbalancing"_s,
-        u"Describe* AddTags CreateLoadBalancer DeleteLoadBalancer ModifyLoadBalancerAttributes "
-        "CreateTargetGroup DeleteTargetGroup ModifyTargetGroupAttributes CreateListener "
-        "DeleteListener RegisterTargets DeregisterTargets"_s);
-    return rights;
-}
-
 Async<Caller> callerIdentity(Client client, std::stop_token stop)
 {
     const Call call {Service::Sts, u"GetCallerIdentity"_s};

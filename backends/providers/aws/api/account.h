@@ -24,10 +24,6 @@ struct TaggedResource
 /// The quota of vCPUs in running on-demand instances of the ordinary families.
 inline constexpr QLatin1StringView kStandardVcpuQuota {"L-1216C47A"};
 
-/// The actions that a policy allows for all functions of this library. An account's first balancer
-/// takes `iam:CreateServiceLinkedRole`, too, which AWS uses by itself.
-[[nodiscard]] QStringList neededRights();
-
 /// Whose the keys are; needs no right. STS GetCallerIdentity
 [[nodiscard]] Async<Caller> callerIdentity(Client client, std::stop_token stop);
 

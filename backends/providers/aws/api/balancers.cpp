@@ -36,6 +36,10 @@ Balancer readBalancer(const XmlElement &element)
     for (const QString &subnet : element.texts("AvailabilityZones", "SubnetId")) {
         balancer.subnets.append({subnet});
     }
+    for (const XmlElement &zone : element.list("AvailabilityZones")) {
+        balancer.elasticIps += zone.texts("LoadBalancerAddresses", "IpAddress");
+    }
+    balancer.elasticIps.removeAll(QString());
     return balancer;
 }
 
@@ -137,14 +141,21 @@ Async<QList<Balancer>> balancers(Client client, std::stop_token stop)
 
 Async<Balancer> createBalancer(Client client, BalancerSpec spec, std::stop_token stop)
 {
-    const Form form = elb("CreateLoadBalancer")
-                          .add("Name", spec.name)
-                          .add("Type", "network")
-                          .add("Scheme", "internet-facing")
-                          .add("IpAddressType", "ipv4")
-                          .addList("Subnets.member", textsOf(spec.subnets))
-                          .add("SecurityGroups.member.1", spec.securityGroup.text)
-                          .addTags(u"Tags.member"_s, spec.tags);
+    Form form = elb("CreateLoadBalancer")
+                    .add("Name", spec.name)
+                    .add("Type", "network")
+                    .add("Scheme", "internet-facing")
+                    .add("IpAddressType", "ipv4")
+                    .add("SecurityGroups.member.1", spec.securityGroup.text)
+                    .addTags(u"Tags.member"_s, spec.tags);
+    if (spec.elasticIps.isEmpty()) {
+        form.addList("Subnets.member", textsOf(spec.subnets));
+    }
+    for (qsizetype i = 0; i < spec.elasticIps.size(); ++i) {
+        const QString head = u"SubnetMappings.member.%1."_s.arg(i + 1);
+        form.add(head + "SubnetId"_L1, spec.subnets.value(i).text)
+            .add(head + "AllocationId"_L1, spec.elasticIps.at(i).text);
+    }
     return oneAs(
         readBalancer, readMade(client, form, "LoadBalancers/member", "LoadBalancerArn", stop));
 }

@@ -24,6 +24,7 @@ struct Balancer
     BalancerState state = BalancerState::Unknown;
     VpcId vpc;
     QList<SubnetId> subnets;
+    QStringList elasticIps {};
 };
 
 /// Facing the internet, IPv4.
@@ -33,6 +34,7 @@ struct BalancerSpec
     QList<SubnetId> subnets; ///< one a zone
     GroupId securityGroup; ///< one that is made without can never get one
     Tags tags;
+    QList<AllocationId> elasticIps {}; ///< one for each subnet; none = AWS chooses the addresses
 };
 
 struct TargetGroup

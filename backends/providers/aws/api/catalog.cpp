@@ -20,7 +20,8 @@ InstanceType readInstanceType(const XmlElement &type)
     return {type.text("instanceType"),
         type.number("vCpuInfo/defaultVCpus"),
         {type.number("memoryInfo/sizeInMiB")},
-        type.texts("processorInfo/supportedArchitectures")};
+        type.texts("processorInfo/supportedArchitectures"),
+        type.texts("supportedBootModes")};
 }
 
 Offering readOffering(const XmlElement &offering)
@@ -77,8 +78,10 @@ Async<QList<Offering>> offerings(Client client, QStringList types, std::stop_tok
 Async<std::optional<Image>> findImage(
     Client client, QString owner, QString name, std::stop_token stop)
 {
-    const Form form
-        = ec2("DescribeImages").add("Owner.1", owner).addSelection(availableWith(u"name"_s, name));
+    const Form form = ec2("DescribeImages")
+                          .add("Owner.1", owner)
+                          .add("IncludeDeprecated", "true")
+                          .addSelection(availableWith(u"name"_s, name));
     const ListPlace place {"imagesSet", "imageId"};
     CASTELLO_CO_TRY(found, readPages(client, form, place, stop));
     for (const XmlElement &element : found) {

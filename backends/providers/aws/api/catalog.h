@@ -22,6 +22,7 @@ struct InstanceType
     int vcpuCount = 0;
     Mebibytes memory;
     QStringList architectures; ///< `x86_64`, `arm64`
+    QStringList bootModes; ///< `legacy-bios`, `uefi`; empty = not told
 };
 
 struct Offering
@@ -52,8 +53,8 @@ struct Image
 [[nodiscard]] Async<QList<Offering>> offerings(
     Client client, QStringList types, std::stop_token stop);
 
-/// The available image of this account and name; anybody can publish one with any name.
-/// DescribeImages
+/// The available image of this account and name; anybody can publish one with any name. It may be
+/// deprecated, as every public image is after two years. DescribeImages
 [[nodiscard]] Async<std::optional<Image>> findImage(
     Client client, QString owner, QString name, std::stop_token stop);
 

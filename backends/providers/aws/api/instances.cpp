@@ -96,16 +96,18 @@ Form launchForm(const Launch &launch)
                     .add("InstanceType", launch.instanceType)
                     .add("MinCount", "1")
                     .add("MaxCount", "1")
-                    .add("NetworkInterface.1.DeviceIndex", "0")
-                    .add("NetworkInterface.1.SubnetId", launch.subnet.text)
-                    .add("NetworkInterface.1.SecurityGroupId.1", launch.securityGroup.text)
-                    .add("NetworkInterface.1.AssociatePublicIpAddress", "true")
-                    .add("NetworkInterface.1.DeleteOnTermination", "true")
                     .add("MetadataOptions.HttpTokens", "required")
                     .add("MetadataOptions.HttpPutResponseHopLimit", "1")
                     .add("MetadataOptions.HttpEndpoint", "enabled")
                     .add("InstanceInitiatedShutdownBehavior", "stop")
                     .addTagsFor({u"instance"_s, u"volume"_s, u"network-interface"_s}, launch.tags);
+    if (!launch.subnet.text.isEmpty()) {
+        form.add("NetworkInterface.1.DeviceIndex", "0")
+            .add("NetworkInterface.1.SubnetId", launch.subnet.text)
+            .add("NetworkInterface.1.SecurityGroupId.1", launch.securityGroup.text)
+            .add("NetworkInterface.1.AssociatePublicIpAddress", "true")
+            .add("NetworkInterface.1.DeleteOnTermination", "true");
+    }
     addDisks(form, launch.disks);
     if (launch.privateAddress) {
         form.add("NetworkInterface.1.PrivateIpAddress", launch.privateAddress->toString());

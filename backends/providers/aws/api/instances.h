@@ -28,7 +28,7 @@ struct Launch
     QString clientToken;
     ImageId image;
     QString instanceType;
-    SubnetId subnet;
+    SubnetId subnet; ///< none only in a dry run, which then uses the default VPC
     std::optional<IpAddress> privateAddress; ///< none = AWS chooses
     GroupId securityGroup;
     QList<LaunchDisk> disks;

@@ -7,6 +7,7 @@
 
 #include <QDir>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 namespace castello::aws {
@@ -27,6 +28,17 @@ QString pathOfProgram(const QString &program, const QProcessEnvironment &environ
         : QStandardPaths::findExecutable(program, folders);
 }
 
+/// The rest of the text may hold secrets. Source: botocore, ClientError.MSG_TEMPLATE.
+QString awsErrorPrintedBy(QProcess &process)
+{
+    static const QRegularExpression form(
+        uR"(An error occurred \(([A-Za-z.]{1,60})\) when calling the ([A-Za-z]{1,60}) operation)"_s);
+    QByteArray printed = process.readAllStandardError();
+    const auto match = form.match(QString::fromLatin1(printed));
+    wipe(printed);
+    return match.hasMatch() ? u", %1: %2"_s.arg(match.captured(2), match.captured(1)) : QString();
+}
+
 Result<AccessKeys> keysPrintedBy(QProcess &process, const QString &program)
 {
     QByteArray output = process.readAllStandardOutput();
@@ -36,8 +48,9 @@ Result<AccessKeys> keysPrintedBy(QProcess &process, const QString &program)
         && (process.error() != QProcess::UnknownError || process.exitCode() != 0)) {
         return failure(ErrorCode::PermissionDenied,
             Text::tr("%1 gave no AWS keys; run it in a terminal to see why.").arg(program),
-            process.error() == QProcess::UnknownError ? u"exit code %1"_s.arg(process.exitCode())
-                                                      : process.errorString());
+            process.error() == QProcess::UnknownError
+                ? u"exit code %1%2"_s.arg(process.exitCode()).arg(awsErrorPrintedBy(process))
+                : process.errorString());
     }
     if (!keys) {
         return failure(ErrorCode::InvalidInput,
@@ -75,11 +88,11 @@ Async<AccessKeys> runKeyCommand(KeyCommand command,
     QProcess process;
     process.setProcessEnvironment(environment);
     process.setStandardInputFile(QProcess::nullDevice());
-    process.setStandardErrorFile(QProcess::nullDevice());
     QObject::connect(&process, &QProcess::finished, &process, [&over] { over.request_stop(); });
     QObject::connect(
         &process, &QProcess::errorOccurred, &process, [&over] { over.request_stop(); });
-    QObject::connect(&process, &QProcess::readyReadStandardOutput, &process, [&over, &process] {
+    QObject::connect(&process, &QProcess::channelReadyRead, &process, [&](int channel) {
+        process.setCurrentReadChannel(channel);
         if (process.bytesAvailable() > kLongestOutput) {
             over.request_stop();
         }

@@ -13,7 +13,8 @@
 namespace castello::aws {
 
 /// Runs a program that prints keys, without a shell and without input, and ends it when patience
-/// does. It is looked for in the environment's PATH. Nothing that it prints gets into an error.
+/// does. It is looked for in the environment's PATH. Of what it prints, only the code and the
+/// operation of an AWS error get into an error.
 ///
 /// Errors: NotFound (no such program), PermissionDenied (it failed), InvalidInput (it printed no
 /// keys), Timeout, Cancelled.

@@ -71,21 +71,42 @@ QProcessEnvironment handedOn(QProcessEnvironment environment)
     return environment;
 }
 
-Async<AccessKeys> askAwsCli(QString profile, QProcessEnvironment environment, std::stop_token stop)
+QString loginAdvice(NeedsAwsCli::Login login, const QString &profile)
+{
+    const QString word = localShellWord(profile);
+    switch (login) {
+    case NeedsAwsCli::Login::SingleSignOn:
+        return Text::tr("Sign in with: %1").arg(u"aws sso login --profile "_s + word);
+    case NeedsAwsCli::Login::Console:
+        return Text::tr("Sign in with: %1").arg(u"aws login --profile "_s + word);
+    case NeedsAwsCli::Login::Mfa:
+        return Text::tr("The profile needs an MFA code, which Castello cannot ask for. Enter it in "
+                        "a terminal, and the AWS CLI keeps the session: %1")
+            .arg(u"aws sts get-caller-identity --profile "_s + word);
+    case NeedsAwsCli::Login::Other:
+        break;
+    }
+    return Text::tr("To see the reason, run: %1")
+        .arg(u"aws sts get-caller-identity --profile "_s + word);
+}
+
+Async<AccessKeys> askAwsCli(QString profile,
+    NeedsAwsCli::Login login,
+    QProcessEnvironment environment,
+    std::stop_token stop)
 {
     const KeyCommand command {
         {u"aws"_s, u"configure"_s, u"export-credentials"_s, u"--profile="_s + profile}};
     auto keys = co_await runKeyCommand(command, environment, kProgramPatience, stop);
     if (!keys && keys.error().code == ErrorCode::NotFound) {
-        keys.error().message
-            = Text::tr("The AWS profile “%1” has no keys of its own; install version 2 of the AWS "
-                       "CLI, then run: aws sso login --profile %2")
-                  .arg(profile, localShellWord(profile));
-    } else if (!keys && keys.error().code == ErrorCode::PermissionDenied) {
-        keys.error().message
-            = Text::tr("The AWS CLI has no keys for the profile “%1”; log in, with single sign-on "
-                       "by: aws sso login --profile %2")
-                  .arg(profile, localShellWord(profile));
+        keys.error().message = Text::tr("The AWS profile “%1” has no keys of its own; install "
+                                        "version 2 of the AWS CLI, which Castello asks for them.")
+                                   .arg(profile);
+    } else if (!keys
+        && (keys.error().code == ErrorCode::PermissionDenied
+            || keys.error().code == ErrorCode::Timeout)) {
+        keys.error().message = Text::tr("The AWS CLI returned no keys for the profile “%1”. %2")
+                                   .arg(profile, loginAdvice(login, profile));
     }
     co_return keys;
 }
@@ -109,7 +130,7 @@ Async<AccessKeys> keysOfProfile(
     if (const auto *command = std::get_if<KeyCommand>(&*profile)) {
         return runKeyCommand(*command, handedOn(environment), kProgramPatience, stop);
     }
-    return askAwsCli(name, handedOn(environment), stop);
+    return askAwsCli(name, std::get<NeedsAwsCli>(*profile).login, handedOn(environment), stop);
 }
 
 Async<AccessKeys> keysOfStore(std::shared_ptr<KeyStore> store, QString entry)
@@ -150,8 +171,12 @@ KeySource keysNamed(
         if (!environment.value(u"AWS_ACCESS_KEY_ID"_s).isEmpty()) {
             return alreadyKnown(keysOfEnvironment(environment));
         }
-        const QString profile = environment.value(u"AWS_PROFILE"_s);
-        return keysOfProfile(profile.isEmpty() ? u"default"_s : profile, environment, stop);
+        // In the order of version 2 of the AWS CLI.
+        QStringList profiles {environment.value(u"AWS_PROFILE"_s),
+            environment.value(u"AWS_DEFAULT_PROFILE"_s),
+            u"default"_s};
+        profiles.removeAll(QString());
+        return keysOfProfile(profiles.first(), environment, stop);
     };
 }
 

@@ -35,7 +35,7 @@ using KeySource = std::function<Async<AccessKeys>(std::stop_token stop)>;
 
 /// The keys that a castle's `credentials` name:
 /// - nothing: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; else the profile
-///   AWS_PROFILE or `default`
+///   AWS_PROFILE, AWS_DEFAULT_PROFILE or `default`
 /// - `profile:NAME`: its plain keys, its `credential_process`, else what `aws configure
 ///   export-credentials` says
 /// - an entry of the key store: `KEY:SECRET`.

@@ -56,7 +56,28 @@ NetworkInterface readNetworkInterface(const XmlElement &card)
         readEc2Tags(card)};
 }
 
+ElasticIp readElasticIp(const XmlElement &element)
+{
+    return {{element.text("allocationId")},
+        readAddress(element.text("publicIp")),
+        {element.text("networkInterfaceId")}};
+}
+
+Form vpcForm(const Cidr &cidr, const Tags &tags)
+{
+    return ec2("CreateVpc").add("CidrBlock", cidr.toString()).addTagsFor({u"vpc"_s}, tags);
+}
+
 } // namespace
+
+Async<QList<ElasticIp>> elasticIps(Client client, QList<IpAddress> addresses, std::stop_token stop)
+{
+    QStringList texts;
+    std::ranges::transform(addresses, std::back_inserter(texts), &IpAddress::toString);
+    const Form form
+        = ec2("DescribeAddresses").addSelection(Selection().where(u"public-ip"_s, texts));
+    return eachAs(readElasticIp, readPages(client, form, {"addressesSet", "allocationId"}, stop));
+}
 
 Async<QList<Vpc>> vpcs(Client client, Selection selection, std::stop_token stop)
 {
@@ -72,9 +93,12 @@ Async<QList<Vpc>> vpcsById(Client client, QList<VpcId> ids, std::stop_token stop
 
 Async<Vpc> createVpc(Client client, Cidr cidr, Tags tags, std::stop_token stop)
 {
-    const Form form
-        = ec2("CreateVpc").add("CidrBlock", cidr.toString()).addTagsFor({u"vpc"_s}, tags);
-    return oneAs(readVpc, readMade(client, form, "vpc", "vpcId", stop));
+    return oneAs(readVpc, readMade(client, vpcForm(cidr, tags), "vpc", "vpcId", stop));
+}
+
+Async<void> dryRunVpc(Client client, Cidr cidr, Tags tags, std::stop_token stop)
+{
+    return perform(client, vpcForm(cidr, tags).add("DryRun", "true"), stop, {u"DryRunOperation"_s});
 }
 
 Async<void> enableDnsHostnames(Client client, VpcId vpc, std::stop_token stop)

@@ -62,12 +62,25 @@ struct NetworkInterface
     Tags tags;
 };
 
+struct ElasticIp
+{
+    AllocationId id;
+    std::optional<IpAddress> address;
+    InterfaceId holder; ///< that uses it
+};
+
+/// Those of these addresses that the account has allocated in the region. DescribeAddresses
+[[nodiscard]] Async<QList<ElasticIp>> elasticIps(
+    Client client, QList<IpAddress> addresses, std::stop_token stop);
+
 /// DescribeVpcs
 [[nodiscard]] Async<QList<Vpc>> vpcs(Client client, Selection selection, std::stop_token stop);
 /// Errors: NotFound. DescribeVpcs
 [[nodiscard]] Async<QList<Vpc>> vpcsById(Client client, QList<VpcId> ids, std::stop_token stop);
 /// From /16 to /28. CreateVpc
 [[nodiscard]] Async<Vpc> createVpc(Client client, Cidr cidr, Tags tags, std::stop_token stop);
+/// Whether the permissions suffice. CreateVpc with DryRun
+[[nodiscard]] Async<void> dryRunVpc(Client client, Cidr cidr, Tags tags, std::stop_token stop);
 /// ModifyVpcAttribute
 [[nodiscard]] Async<void> enableDnsHostnames(Client client, VpcId vpc, std::stop_token stop);
 /// With its main route table and default security group. DeleteVpc

@@ -97,6 +97,18 @@ Result<Profile> commandOf(QByteArrayView line, const QString &name)
     return KeyCommand {*words};
 }
 
+NeedsAwsCli::Login loginOf(const ProfileSection &section)
+{
+    using enum NeedsAwsCli::Login;
+    if (section.contains("mfa_serial")) {
+        return Mfa;
+    }
+    if (section.contains("sso_session") || section.contains("sso_start_url")) {
+        return SingleSignOn;
+    }
+    return section.contains("login_session") ? Console : Other;
+}
+
 } // namespace
 
 Result<Profile> findProfile(const ProfileFiles &files, const QString &name)
@@ -113,7 +125,7 @@ Result<Profile> findProfile(const ProfileFiles &files, const QString &name)
     all.insert(own.value_or(ProfileSection()));
     // Keys beside a role are those that assume it, and may be of another account.
     if (all.contains("role_arn") || all.contains("sso_account_id")) {
-        return NeedsAwsCli {};
+        return NeedsAwsCli {loginOf(all)};
     }
     if (own && own->contains("aws_access_key_id")) {
         return plainKeysOf(*own, name);
@@ -124,7 +136,7 @@ Result<Profile> findProfile(const ProfileFiles &files, const QString &name)
     if (config && config->contains("aws_access_key_id")) {
         return plainKeysOf(*config, name);
     }
-    return NeedsAwsCli {};
+    return NeedsAwsCli {loginOf(all)};
 }
 
 std::optional<QStringList> splitWords(QStringView command)

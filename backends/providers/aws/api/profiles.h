@@ -29,6 +29,8 @@ struct KeyCommand
 /// Single sign-on, a role, or whatever else only the AWS CLI can turn into keys.
 struct NeedsAwsCli
 {
+    enum class Login { Other, SingleSignOn, Console, Mfa };
+    Login login = Login::Other; ///< how the user signs in, as far as the profile itself tells
     friend bool operator==(const NeedsAwsCli &, const NeedsAwsCli &) = default;
 };
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/aws/api/refusals.h"
 
+#include "backends/providers/aws/api/permissions.h"
 #include "model/base/text.h"
 
 #include <QRegularExpression>
@@ -38,7 +39,8 @@ Cause causeOfCode(const QString &code)
             u"AuthFailure|SignatureDoesNotMatch|InvalidClientTokenId|"
             "(InvalidSignature|UnrecognizedClient)Exception"_s),
         row(Cause::Expired, u"ExpiredToken(Exception)?|RequestExpired|RequestTimeTooSkewed"_s),
-        row(Cause::NotEnabled, u"OptInRequired|PendingVerification|Blocked"_s),
+        row(Cause::NotEnabled, u"OptInRequired|Blocked"_s),
+        row(Cause::Unverified, u"PendingVerification"_s),
         row(Cause::DryRun, u"DryRunOperation"_s),
         row(Cause::BadValue,
             u"Invalid.*|Missing.*|Validation(Error|Exception)|IllegalArgumentException"_s),
@@ -51,10 +53,19 @@ Cause causeOfCode(const QString &code)
     return Cause::Other;
 }
 
-std::pair<ErrorCode, QString> meaningOf(Cause cause, const RefusedCall &call)
+/// AWS names the missing permission in most refusals. It may be one that it checks indirectly.
+QString missingPermissions(const Refusal &refusal, const RefusedCall &call)
+{
+    static const QRegularExpression named(u"not authorized to perform: ([a-z0-9]+:[A-Za-z]+)"_s);
+    const auto match = named.match(refusal.message);
+    return match.hasMatch() ? match.captured(1)
+                            : permissionsOf(call.service, call.action).join(", "_L1);
+}
+
+std::pair<ErrorCode, QString> meaningOf(const Refusal &refusal, const RefusedCall &call)
 {
     const QString right = factsOf(call.service).rights + u':' + call.action;
-    switch (cause) {
+    switch (causeOf(refusal)) {
     case Cause::Throttled:
         return {ErrorCode::Unreachable,
             Text::tr("AWS gets too many requests from this account in %1; try again in a minute.")
@@ -100,14 +111,21 @@ std::pair<ErrorCode, QString> meaningOf(Cause cause, const RefusedCall &call)
             Text::tr("AWS was asked for this machine before, with other settings; plan again to "
                      "see what is there.")};
     case Cause::Protected:
+        if (call.action == u"CreateLoadBalancer") {
+            return {ErrorCode::PermissionDenied,
+                Text::tr("This AWS account may not create load balancers yet, which is common for "
+                         "new accounts. Ask AWS Support to enable them in %1, then deploy again.")
+                    .arg(call.region)};
+        }
         return {ErrorCode::PermissionDenied,
             Text::tr("AWS does not permit %1 here; if the object is protected against deletion, "
                      "switch that off first.")
                 .arg(right)};
     case Cause::NoRight:
         return {ErrorCode::PermissionDenied,
-            Text::tr("These AWS keys may not do %1; allow it in the policy of their user or role.")
-                .arg(right)};
+            Text::tr("These AWS keys may not do %1; allow it in the policy of their user or role. "
+                     "“castello provider policy” prints all permissions that Castello needs.")
+                .arg(missingPermissions(refusal, call))};
     case Cause::BadKeys:
         return {ErrorCode::PermissionDenied,
             Text::tr("AWS does not accept these keys; check them, and that the region %1 is "
@@ -122,6 +140,16 @@ std::pair<ErrorCode, QString> meaningOf(Cause cause, const RefusedCall &call)
             Text::tr("This AWS account is not enabled for %1 in %2; see to that in the AWS "
                      "console.")
                 .arg(right, call.region)};
+    case Cause::Unverified:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("AWS is verifying this account's first launch in %1. Wait for its e-mail, "
+                     "which can take up to four hours, then deploy again.")
+                .arg(call.region)};
+    case Cause::FreePlan:
+        return {ErrorCode::PermissionDenied,
+            Text::tr("The free plan of this AWS account does not include this instance type. "
+                     "Upgrade to the paid plan in the Billing console, or set the group's "
+                     "instanceType to t3.small or m7i-flex.large.")};
     case Cause::BadValue:
         return {ErrorCode::InvalidInput,
             Text::tr("AWS refused a value of %1; correct it in the castle.").arg(right)};
@@ -141,13 +169,21 @@ Cause causeOf(const Refusal &refusal)
     if (cause == Cause::Throttled || refusal.status == 429) {
         return Cause::Throttled;
     }
+    if (cause == Cause::BadValue && refusal.message.contains(u"not eligible for Free Tier")) {
+        return Cause::FreePlan;
+    }
+    // It passes soon after a change of type. Source: terraform-provider-aws, ec2_instance.go.
+    if (cause == Cause::BadValue
+        && refusal.message.contains(u"LaunchPlan instance type does not match")) {
+        return Cause::WrongState;
+    }
     const bool isFault = refusal.status >= 500 || refusal.status == 408;
     return isFault && cause != Cause::NoCapacity ? Cause::Fault : cause;
 }
 
 Error explainRefusal(const Refusal &refusal, const RefusedCall &call)
 {
-    const auto [code, message] = meaningOf(causeOf(refusal), call);
+    const auto [code, message] = meaningOf(refusal, call);
     QString detail = u"HTTP %1"_s.arg(refusal.status);
     if (!refusal.code.isEmpty()) {
         detail += u' ' + refusal.code;
@@ -161,12 +197,12 @@ Error explainRefusal(const Refusal &refusal, const RefusedCall &call)
 
 namespace {
 
-/// Status and code, from the detail.
+/// Status, code and message, from the detail.
 Refusal refusalIn(const Error &error)
 {
     static const QRegularExpression head(u"\\AHTTP (\\d+)(?: (\\S+))?: "_s);
     const auto match = head.match(error.detail);
-    return {match.captured(1).toInt(), match.captured(2)};
+    return {match.captured(1).toInt(), match.captured(2), error.detail.mid(match.capturedLength())};
 }
 
 } // namespace

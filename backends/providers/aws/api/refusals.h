@@ -4,7 +4,8 @@
 
 #include "backends/providers/aws/api/answer.h"
 
-/// What AWS's error codes mean. The code decides, never the text.
+/// What AWS's error codes mean. The code decides; the text only where one code has
+/// several meanings.
 /// Source: botocore 1.45, retries/standard.py and its models. Those name no codes for EC2, whose
 /// rarer ones have not been seen from a real account.
 
@@ -27,6 +28,8 @@ enum class Cause {
     BadKeys, ///< PermissionDenied
     Expired, ///< PermissionDenied: the keys, or the request by a wrong clock
     NotEnabled, ///< PermissionDenied: the account or the region
+    Unverified, ///< PermissionDenied: AWS verifies the account's first launch in a region
+    FreePlan, ///< PermissionDenied: the account's plan does not include the instance type
     BadValue, ///< InvalidInput
     DryRun, ///< Unexpected: it would have worked
 };

@@ -27,6 +27,7 @@ using GroupId = Id<struct SecurityGroup>;
 using InstanceId = Id<struct Instance>;
 using VolumeId = Id<struct Volume>;
 using InterfaceId = Id<struct NetworkInterface>;
+using AllocationId = Id<struct ElasticIp>;
 using BalancerArn = Id<struct Balancer>;
 using TargetGroupArn = Id<struct TargetGroup>;
 using ListenerArn = Id<struct Listener>;

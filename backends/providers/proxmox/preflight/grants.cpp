@@ -26,10 +26,6 @@ QStringList roleCommands(const QList<RequiredRight> &rights)
     for (const RequiredRight &right : rights) {
         const QString role = u"%1 --privs \"%2\""_s.arg(right.role, right.privileges.join(u' '));
         commands.append(u"pveum role add %1 || pveum role modify %1"_s.arg(role));
-        if (right.privileges
-            == QStringList {u"VM.GuestAgent.Audit"_s}) { // its name before release 9
-            commands.last() += u" || pveum role add %1 --privs VM.Monitor"_s.arg(right.role);
-        }
         // Unknown before pve-access-control 8.1.2; without it we send the images ourselves.
         if (QStringList older = right.privileges; older.removeOne(u"Sys.AccessNetwork"_s)) {
             commands.last()

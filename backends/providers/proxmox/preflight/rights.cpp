@@ -217,7 +217,6 @@ QList<RequiredRight> missingRights(
 QList<RequiredRight> rightsOfTofu(const ProxmoxSettings &provider)
 {
     return {{u"/vms"_s, {u"VM.Config.Options"_s}, u"CastelloTofuTags"_s},
-        {u"/pool/"_s + provider.pool, {u"VM.GuestAgent.Audit"_s}, u"CastelloTofuAgent"_s},
         {u"/storage/"_s + provider.imageStorage,
             {u"Datastore.Allocate"_s},
             u"CastelloTofuImages"_s}};

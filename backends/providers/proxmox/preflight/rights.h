@@ -62,9 +62,10 @@ using VnetZones = QMap<QString, QString>;
 [[nodiscard]] QList<RequiredRight> missingRights(
     const QList<RequiredRight> &required, const ProxmoxPermissions &permissions);
 
-/// What bpg's provider for OpenTofu asks for besides: it sets tags before a VM is in its pool, asks
-/// guest agents, and deletes the image. Source: qemu-server 9.2 PVE::API2::Qemu create_vm;
-/// pve-storage 9.1 PVE::API2::Storage::Content delete.
+/// What bpg's provider for OpenTofu asks for besides: it sets tags before a VM is in its pool,
+/// and deletes the image. It must not ask guest agents: for an imported VM it would wait 15 minutes
+/// for a silent one, and only a refusal ends that wait. Source: qemu-server 9.2 PVE::API2::Qemu
+/// create_vm; pve-storage 9.1 PVE::API2::Storage::Content delete.
 [[nodiscard]] QList<RequiredRight> rightsOfTofu(const ProxmoxSettings &provider);
 
 /// Asked for only when a VM is migrated. Source: qemu-server 9.2 PVE::API2::Qemu migrate_vm.

@@ -53,7 +53,9 @@ private Q_SLOTS:
         const QString unready = u"the Service shop/ill has no ready endpoint"_s;
         QTest::newRow("a port by its number") << ruleTo("well") << QString();
         QTest::newRow("a port by its name") << ruleTo("well", "{name: http}") << QString();
-        QTest::newRow("an external name") << ruleTo("far") << QString();
+        QTest::newRow("an external name")
+            << ruleTo("far")
+            << u"the Service shop/far is of type ExternalName, which Traefik refuses without allowExternalNameServices"_s;
         QTest::newRow("no Service") << ruleTo("typo") << u"there is no Service shop/typo"_s;
         QTest::newRow("no such port") << ruleTo("well",
             "{number: 8080}") << u"the Service shop/well lacks the port that the Ingress names"_s;

@@ -20,6 +20,28 @@ inline QString failureOf(Stage &stage, Plan::Purpose purpose = Plan::Purpose::De
         : QStringLiteral("not complete: ") + (*outcome)->words.join(u'\n');
 }
 
+inline CastleBuilder small()
+{
+    return CastleBuilder().controlPlanes(1).workers(1).withoutLonghorn();
+}
+
+inline QString findingsOf(Stage &stage)
+{
+    const auto planned = runInVirtualTime(
+        stage.universe.scheduler, planAndCheck(stage.open(), Plan::Purpose::Deploy, {}))
+                             .value();
+    QStringList lines;
+    for (const Diagnostic &finding : planned.value().findings) {
+        lines << finding.summary << finding.detail;
+    }
+    return lines.join(u'\n');
+}
+
+inline QString notesOf(Stage &stage, Plan::Purpose purpose = Plan::Purpose::Deploy)
+{
+    return stage.plan(purpose).value().value().plan.noteTexts().join(u'\n');
+}
+
 inline bool isAtRest(Stage &stage, Plan::Purpose purpose = Plan::Purpose::Deploy)
 {
     return stage.plan(purpose).value().value().plan.isEmpty();
@@ -51,6 +73,8 @@ public:
     }
 
     lab::ec2::Region &region = universe.cloud.region;
+
+    [[nodiscard]] AwsSettings &settings() { return std::get<AwsSettings>(castle.providers[cloud]); }
 
     /// How many there are of each kind of thing, and of each type of running instance.
     [[nodiscard]] QMap<QString, int> inventory()

@@ -19,11 +19,6 @@ namespace {
 
 using Inventory = QMap<QString, int>;
 
-CastleBuilder small()
-{
-    return CastleBuilder().controlPlanes(1).workers(1).withoutLonghorn();
-}
-
 QList<Inventory> undisturbedInventories()
 {
     AwsStage stage;
@@ -36,18 +31,6 @@ QList<Inventory> undisturbedInventories()
         all << stage.inventory();
     }
     return all;
-}
-
-QString findingsOf(Stage &stage)
-{
-    const auto planned = runInVirtualTime(
-        stage.universe.scheduler, planAndCheck(stage.open(), Plan::Purpose::Deploy, {}))
-                             .value();
-    QStringList lines;
-    for (const Diagnostic &finding : planned.value().findings) {
-        lines << finding.summary << finding.detail;
-    }
-    return lines.join(u'\n');
 }
 
 } // namespace

@@ -169,6 +169,42 @@ private Q_SLOTS:
         QVERIFY(stage.universe.world.vms.empty());
     }
 
+    void homeStaysWhileAnApplicationAnswersWith500()
+    {
+        MovingStage stage;
+        stage.publish();
+        stage.universe.guests.mishaps.add(lab::Mishap::FailingWebsite, u"page.example.org"_s);
+        CASTELLO_SAYS(stage.move({}, kCloud), u"page.example.org (HTTP 500)");
+        QCOMPARE(stage.universe.world.vms.size(), 2);
+        stage.universe.guests.mishaps = {};
+        QCOMPARE(stage.move({}, kCloud), QString());
+        QVERIFY(stage.universe.world.vms.empty());
+    }
+
+    /// The lab's Traefik has no router for a backend that is not a Service.
+    void traefiksOwn404IsNoAnswer()
+    {
+        MovingStage stage;
+        stage.publish();
+        stage.pushIngress("{rules: [{host: shop.example.org, http: {paths: [{path: /, backend: "
+                          "{resource: {kind: Bucket, name: b}}}]}}]}");
+        CASTELLO_SAYS(stage.move({}, kCloud), u"shop.example.org (Traefik's own 404 page)");
+        QCOMPARE(stage.universe.world.vms.size(), 2);
+    }
+
+    void hostsThatAreNotCheckedAreNamed()
+    {
+        MovingStage stage;
+        stage.publish();
+        stage.pushIngress("{rules: [{host: '*.example.org'}]}");
+        const MoveOutlook outlook
+            = stage.wait(checkMove(stage.at({}), stage.at(kCloud), false, {})).value();
+        CASTELLO_SAYS(
+            explanationOf(outlook, u"a"_s, u"b"_s).join(u' '), u"HTTPRoutes, IngressRoutes");
+        QCOMPARE(stage.move({}, kCloud), QString());
+        CASTELLO_SAYS(stage.said, u"not checked: *.example.org (Ingress)");
+    }
+
     void homeStaysWhileTheBalancerLetsNoVisitorThrough()
     {
         MovingStage stage;

@@ -124,7 +124,8 @@ private Q_SLOTS:
         QTest::newRow("a role beats keys")
             << section("a b", "s") << "[profile 'a b']\nrole_arn=r"_ba << cli;
         QTest::newRow("single sign-on")
-            << QByteArray() << "[profile 'a b']\nsso_session=f\n" + section("a b", "s") << cli;
+            << QByteArray() << "[profile 'a b']\nsso_session=f\n" + section("a b", "s")
+            << Profile(NeedsAwsCli {NeedsAwsCli::Login::SingleSignOn});
     }
 
     void profilesAreReadAsBotocoreDoes()
@@ -187,6 +188,34 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(desk.home.filePath(u"aws"_s)));
         desk.program("aws", "exit 255");
         CASTELLO_SAYS(desk.secret(u"profile:firm"_s), u"aws sso login --profile firm");
+    }
+
+    void theAdviceFitsTheProfile()
+    {
+        CASTELLO_SKIP_ON_WINDOWS("the helper is a POSIX shell script");
+        Desk desk;
+        desk.write(".aws/config",
+            "[profile web]\nlogin_session = me\n[profile code]\nrole_arn = r\nmfa_serial = m\n"
+            "[profile role]\nrole_arn = r");
+        desk.program("aws",
+            "echo 'An error occurred (AccessDenied) when calling the AssumeRole operation: hidden' "
+            ">&2; exit 255");
+        CASTELLO_SAYS(desk.secret(u"profile:web"_s), u"aws login --profile web");
+        CASTELLO_SAYS(desk.secret(u"profile:code"_s), u"needs an MFA code");
+        const QString error = desk.secret(u"profile:role"_s);
+        CASTELLO_SAYS(error, u"AssumeRole: AccessDenied");
+        QVERIFY2(!error.contains(u"sso") && !error.contains(u"hidden"), qPrintable(error));
+    }
+
+    void theDefaultProfileIsThatOfTheAwsCli()
+    {
+        Desk desk;
+        desk.write(
+            ".aws/credentials", section("default", "0") + section("a", "1") + section("b", "2"));
+        desk.environment.insert(u"AWS_DEFAULT_PROFILE"_s, u"a"_s);
+        QCOMPARE(desk.secret({}), u"1"_s);
+        desk.environment.insert(u"AWS_PROFILE"_s, u"b"_s);
+        QCOMPARE(desk.secret({}), u"2"_s);
     }
 
     void aProcessThatFailsIsNotQuoted_data()

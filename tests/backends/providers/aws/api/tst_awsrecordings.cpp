@@ -81,8 +81,9 @@ QStringList essenceOf(const HttpResponse &message, const QByteArray &authorizati
     }
     const AwsForm form = awsFormOf(message.body);
     for (const auto &[name, value] : form.asKeyValueRange()) {
-        // Our machines have no role, and no placement group.
-        if (name != u"IamInstanceProfile.Name" && name != u"Placement.GroupName") {
+        // Our machines have no role, and no placement group. The recording lacks IncludeDeprecated.
+        if (name != u"IamInstanceProfile.Name" && name != u"Placement.GroupName"
+            && name != u"IncludeDeprecated") {
             lines << name + u'=' + value;
         }
     }
