@@ -93,3 +93,8 @@ monitoring: {title: kube-prometheus-stack, usual: 88.5.3, assumed: 88.5.3, relea
 # The one that Traefik's chart names.
 gatewayApi: {title: Gateway API, usual: v1.5.1, assumed: v1.5.1, releases: {v1.5.1: []}}
 snapshotController: {title: snapshot-controller, usual: 5.2.0, assumed: 5.2.0, releases: {5.2.0: []}}
+
+# The tags of the images in a site's Containerfile. The placeholder of a new blog is nginx in the assumed version: another one
+# would replace the image that Flux wrote into the manifest of a running blog.
+hugo: {title: Hugo, usual: v0.165.0, releases: {v0.165.0: []}}
+nginx: {title: nginx, usual: "1.30", assumed: "1.29", releases: {"1.29": [], "1.30": []}}

@@ -3339,6 +3339,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>The text of the castle cannot be read now. Correct it in Code, then edit here again.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Write the Hugo site&apos;s files…</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
@@ -5265,10 +5269,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no e-mail address, or the example&apos;s</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>a Talos contract that Castello does not generate for</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5766,6 +5766,22 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>a webAccess list that blocks HTTP-01 challenges</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a registry login with a wrong name, or without a SOPS key to deliver it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a port on which a well-known image does not listen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no e-mail address, or one that Let’s Encrypt refuses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a host name that Let’s Encrypt refuses</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6822,6 +6838,18 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Open the checklist</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Publishing the site</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello cannot check these steps before the deploy. Afterwards, Operate shows what fails.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the files…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -18209,6 +18237,251 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
         <source>The credentials, the quota and the dry runs pass. Creating a load balancer has no dry run, and was not checked.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Registry login for the image of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster cannot connect to %1 on port 80, so cert-manager has not asked Let’s Encrypt yet. The DNS record may be missing, or the router may lack NAT loopback.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the name resolve to Traefik&apos;s address inside your network; cert-manager retries by itself. Or use DNS-01: set components.certManager.challenge.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster reaches %1, but Let’s Encrypt cannot connect to it from the internet. cert-manager waits at least an hour before the next attempt.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt reached another server than this cluster at %1. cert-manager waits at least an hour before the next attempt.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the public DNS record and forward port 80 to Traefik, or use DNS-01 with components.certManager.challenge. Then retry</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Placeholder runs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pod is ready</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runs %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, no image found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, the newest</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, newest is %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux cannot list the tags of %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the name of the image, and that the cluster reaches its registry.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The registry refuses the login for %1, or the image does not exist yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store a token that may read the image as “%1”, then deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image %1 is private, or does not exist yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Push the site once. Then make the package public, because GitHub creates it as private, or set apps.%1.credentials.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux may not push the new version: the deploy key is read-only, or the branch is protected.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the deploy key to the workloads repository again, with write access</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux cannot write the new version to the workloads repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fix what the message names; Flux tries again within five minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Somebody suspended Flux&apos;s image automation.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it with “flux resume image”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No tag of %1 has the form %2-COMMIT-SECONDS.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Push to the branch %1 with the workflow that Castello generates, or correct apps.%2.follow.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New versions of %1 are not published.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its pods run, but do not answer on port %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set apps.%1.port to the port on which the image listens.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set apps.%1.port to the port on which the image listens, and check its healthPath.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name of an image cannot have capital letters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 listens on port 80 unless it is configured otherwise, but apps.%2.port is %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the port to 80.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This is not a registry login; name a key store entry that starts with “registry”, such as registry-blog</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image of %1 is pulled without its login, because the cluster has no SOPS key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is an example, which is fine in the lab. Let’s Encrypt refuses it; write your own host name before a real deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt issues no certificate for %1, because it is not in a public domain; use a name in a domain that you own</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt refuses e-mail addresses at %1, because it is not a public domain; write another address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the key store entry “%1” is written to Git, encrypted with SOPS, as the login for the image of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not deployed, or its secrets are not on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>There is no certificate “%1”. The cluster has: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>certificates</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No certificate has a failed attempt to retry.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cert-manager is ordering %1. The cluster&apos;s health shows the result.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Site files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the Containerfile, nginx.conf and the workflow to the repository of %1, and push to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After the first push, make %1 public, or give the application a registry login.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DNS record</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Point %1 at your tunnel.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Point %1 at the load balancer or its Elastic IP.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Point %1 at your router&apos;s public address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Router</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Forward ports 80 and 443 to %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give it write access, so that Flux can commit each new version.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>retry every failed certificate order now, or order one certificate, such as blog/blog-tls</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>add an image to the lab&apos;s registry, as a site&apos;s workflow would</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab&apos;s registry has %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Image: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -18521,6 +18794,81 @@ Exit codes: 0 done or no change, 1 error, 2 the plan has changes.
     </message>
     <message>
         <source>VM %1 is gone; plan again</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::WebsiteCommands</name>
+    <message>
+        <source>Select at least one file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has changed since this dialog opened. Cancel, and start again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Retry failed certificates</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asks cert-manager to order each certificate again whose last attempt failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Asking cert-manager…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the Hugo site&apos;s files…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Writes the Containerfile, the nginx configuration and the workflow into the site&apos;s folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a Hugo blog first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the folder of the Hugo site “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files in %1 are up to date.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Files of the site “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files are written into %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show the changes of</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes of the file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files are in %1. Commit and push them to publish the site.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -3343,6 +3343,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>The text of the castle cannot be read now. Correct it in Code, then edit here again.</source>
         <translation>Il testo del castello ora non è leggibile. Correggilo in Codice, poi torna a modificare qui.</translation>
     </message>
+    <message>
+        <source>Write the Hugo site&apos;s files…</source>
+        <translation>Scrivi i file del sito Hugo…</translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
@@ -5271,10 +5275,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>una rete usata senza bridge in un provider</translation>
     </message>
     <message>
-        <source>no e-mail address, or the example&apos;s</source>
-        <translation>nessun indirizzo e-mail, o quello dell’esempio</translation>
-    </message>
-    <message>
         <source>a Talos contract that Castello does not generate for</source>
         <translation>un contratto Talos per cui Castello non genera</translation>
     </message>
@@ -5773,6 +5773,22 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>a webAccess list that blocks HTTP-01 challenges</source>
         <translation>un elenco webAccess che blocca le challenge HTTP-01</translation>
+    </message>
+    <message>
+        <source>a registry login with a wrong name, or without a SOPS key to deliver it</source>
+        <translation>credenziali del registry con un nome errato, o senza una chiave SOPS per consegnarle</translation>
+    </message>
+    <message>
+        <source>a port on which a well-known image does not listen</source>
+        <translation>una porta su cui un&apos;immagine nota non è in ascolto</translation>
+    </message>
+    <message>
+        <source>no e-mail address, or one that Let’s Encrypt refuses</source>
+        <translation>nessun indirizzo e-mail, o uno che Let’s Encrypt rifiuta</translation>
+    </message>
+    <message>
+        <source>a host name that Let’s Encrypt refuses</source>
+        <translation>un nome host che Let’s Encrypt rifiuta</translation>
     </message>
 </context>
 <context>
@@ -6834,6 +6850,18 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Open the checklist</source>
         <translation>Apri la lista</translation>
+    </message>
+    <message>
+        <source>Publishing the site</source>
+        <translation>Pubblicazione del sito</translation>
+    </message>
+    <message>
+        <source>Castello cannot check these steps before the deploy. Afterwards, Operate shows what fails.</source>
+        <translation>Castello non può verificare questi passi prima del deploy. Dopo, Gestione mostra che cosa non funziona.</translation>
+    </message>
+    <message>
+        <source>Write the files…</source>
+        <translation>Scrivi i file…</translation>
     </message>
 </context>
 <context>
@@ -18230,6 +18258,251 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
         <source>The credentials, the quota and the dry runs pass. Creating a load balancer has no dry run, and was not checked.</source>
         <translation>Le credenziali, la quota e i dry run sono a posto. La creazione di un load balancer non ha un dry run e non è stata verificata.</translation>
     </message>
+    <message>
+        <source>Registry login for the image of %1</source>
+        <translation>Credenziali del registry per l&apos;immagine di %1</translation>
+    </message>
+    <message>
+        <source>The cluster cannot connect to %1 on port 80, so cert-manager has not asked Let’s Encrypt yet. The DNS record may be missing, or the router may lack NAT loopback.</source>
+        <translation>Il cluster non riesce a connettersi a %1 sulla porta 80, quindi cert-manager non ha ancora contattato Let’s Encrypt. Forse manca il record DNS, oppure il router non ha il NAT loopback.</translation>
+    </message>
+    <message>
+        <source>Make the name resolve to Traefik&apos;s address inside your network; cert-manager retries by itself. Or use DNS-01: set components.certManager.challenge.</source>
+        <translation>Fai in modo che nella tua rete il nome venga risolto nell&apos;indirizzo di Traefik; cert-manager riprova da solo. Oppure usa DNS-01: imposta components.certManager.challenge.</translation>
+    </message>
+    <message>
+        <source>The cluster reaches %1, but Let’s Encrypt cannot connect to it from the internet. cert-manager waits at least an hour before the next attempt.</source>
+        <translation>Il cluster raggiunge %1, ma Let’s Encrypt non riesce a connettersi da internet. cert-manager attende almeno un&apos;ora prima del prossimo tentativo.</translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt reached another server than this cluster at %1. cert-manager waits at least an hour before the next attempt.</source>
+        <translation>Su %1 Let’s Encrypt ha raggiunto un server diverso da questo cluster. cert-manager attende almeno un&apos;ora prima del prossimo tentativo.</translation>
+    </message>
+    <message>
+        <source>Correct the public DNS record and forward port 80 to Traefik, or use DNS-01 with components.certManager.challenge. Then retry</source>
+        <translation>Correggi il record DNS pubblico e inoltra la porta 80 a Traefik, oppure usa DNS-01 con components.certManager.challenge. Poi riprova</translation>
+    </message>
+    <message>
+        <source>Placeholder runs</source>
+        <translation>Segnaposto attivo</translation>
+    </message>
+    <message>
+        <source>No pod is ready</source>
+        <translation>Nessun pod è pronto</translation>
+    </message>
+    <message>
+        <source>Runs %1</source>
+        <translation>Esegue %1</translation>
+    </message>
+    <message>
+        <source>%1, no image found</source>
+        <translation>%1, nessuna immagine</translation>
+    </message>
+    <message>
+        <source>%1, the newest</source>
+        <translation>%1, la più recente</translation>
+    </message>
+    <message>
+        <source>%1, newest is %2</source>
+        <translation>%1, la più recente è %2</translation>
+    </message>
+    <message>
+        <source>Flux cannot list the tags of %1.</source>
+        <translation>Flux non riesce a elencare i tag di %1.</translation>
+    </message>
+    <message>
+        <source>Check the name of the image, and that the cluster reaches its registry.</source>
+        <translation>Controlla il nome dell&apos;immagine e che il cluster raggiunga il suo registry.</translation>
+    </message>
+    <message>
+        <source>The registry refuses the login for %1, or the image does not exist yet.</source>
+        <translation>Il registry rifiuta le credenziali per %1, oppure l&apos;immagine non esiste ancora.</translation>
+    </message>
+    <message>
+        <source>Store a token that may read the image as “%1”, then deploy</source>
+        <translation>Salva come “%1” un token che può leggere l&apos;immagine, poi esegui il deploy</translation>
+    </message>
+    <message>
+        <source>The image %1 is private, or does not exist yet.</source>
+        <translation>L&apos;immagine %1 è privata o non esiste ancora.</translation>
+    </message>
+    <message>
+        <source>Push the site once. Then make the package public, because GitHub creates it as private, or set apps.%1.credentials.</source>
+        <translation>Esegui un primo push del sito. Poi rendi pubblico il package, perché GitHub lo crea privato, oppure imposta apps.%1.credentials.</translation>
+    </message>
+    <message>
+        <source>Flux may not push the new version: the deploy key is read-only, or the branch is protected.</source>
+        <translation>Flux non può eseguire il push della nuova versione: la deploy key è di sola lettura, oppure il branch è protetto.</translation>
+    </message>
+    <message>
+        <source>Add the deploy key to the workloads repository again, with write access</source>
+        <translation>Aggiungi di nuovo la deploy key al repository dei workload, con accesso in scrittura</translation>
+    </message>
+    <message>
+        <source>Flux cannot write the new version to the workloads repository.</source>
+        <translation>Flux non riesce a scrivere la nuova versione nel repository dei workload.</translation>
+    </message>
+    <message>
+        <source>Fix what the message names; Flux tries again within five minutes.</source>
+        <translation>Correggi ciò che indica il messaggio; Flux riprova entro cinque minuti.</translation>
+    </message>
+    <message>
+        <source>Somebody suspended Flux&apos;s image automation.</source>
+        <translation>Qualcuno ha sospeso l&apos;automazione delle immagini di Flux.</translation>
+    </message>
+    <message>
+        <source>Resume it with “flux resume image”.</source>
+        <translation>Riattivala con “flux resume image”.</translation>
+    </message>
+    <message>
+        <source>No tag of %1 has the form %2-COMMIT-SECONDS.</source>
+        <translation>Nessun tag di %1 ha la forma %2-COMMIT-SECONDI.</translation>
+    </message>
+    <message>
+        <source>Push to the branch %1 with the workflow that Castello generates, or correct apps.%2.follow.</source>
+        <translation>Esegui un push sul branch %1 con il workflow generato da Castello, oppure correggi apps.%2.follow.</translation>
+    </message>
+    <message>
+        <source>New versions of %1 are not published.</source>
+        <translation>Le nuove versioni di %1 non vengono pubblicate.</translation>
+    </message>
+    <message>
+        <source>Its pods run, but do not answer on port %1.</source>
+        <translation>I suoi pod sono in esecuzione, ma non rispondono sulla porta %1.</translation>
+    </message>
+    <message>
+        <source>Set apps.%1.port to the port on which the image listens.</source>
+        <translation>Imposta apps.%1.port sulla porta su cui l&apos;immagine è in ascolto.</translation>
+    </message>
+    <message>
+        <source>Set apps.%1.port to the port on which the image listens, and check its healthPath.</source>
+        <translation>Imposta apps.%1.port sulla porta su cui l&apos;immagine è in ascolto, e controlla il suo healthPath.</translation>
+    </message>
+    <message>
+        <source>The name of an image cannot have capital letters</source>
+        <translation>Il nome di un&apos;immagine non può contenere lettere maiuscole</translation>
+    </message>
+    <message>
+        <source>Write %1.</source>
+        <translation>Scrivi %1.</translation>
+    </message>
+    <message>
+        <source>%1 listens on port 80 unless it is configured otherwise, but apps.%2.port is %3</source>
+        <translation>%1 è in ascolto sulla porta 80, salvo diversa configurazione, ma apps.%2.port è %3</translation>
+    </message>
+    <message>
+        <source>Set the port to 80.</source>
+        <translation>Imposta la porta a 80.</translation>
+    </message>
+    <message>
+        <source>This is not a registry login; name a key store entry that starts with “registry”, such as registry-blog</source>
+        <translation>Queste non sono credenziali di un registry; indica una voce dell&apos;archivio delle chiavi che inizia con “registry”, come registry-blog</translation>
+    </message>
+    <message>
+        <source>The image of %1 is pulled without its login, because the cluster has no SOPS key</source>
+        <translation>L&apos;immagine di %1 viene scaricata senza credenziali, perché il cluster non ha una chiave SOPS</translation>
+    </message>
+    <message>
+        <source>%1 is an example, which is fine in the lab. Let’s Encrypt refuses it; write your own host name before a real deploy</source>
+        <translation>%1 è un esempio, che va bene nel laboratorio. Let’s Encrypt lo rifiuta; scrivi il tuo nome host prima di un deploy reale</translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt issues no certificate for %1, because it is not in a public domain; use a name in a domain that you own</source>
+        <translation>Let’s Encrypt non emette certificati per %1, perché non è in un dominio pubblico; usa un nome di un tuo dominio</translation>
+    </message>
+    <message>
+        <source>Let’s Encrypt refuses e-mail addresses at %1, because it is not a public domain; write another address</source>
+        <translation>Let’s Encrypt rifiuta gli indirizzi e-mail di %1, perché non è un dominio pubblico; scrivi un altro indirizzo</translation>
+    </message>
+    <message>
+        <source>the key store entry “%1” is written to Git, encrypted with SOPS, as the login for the image of %2</source>
+        <translation>la voce “%1” dell&apos;archivio delle chiavi viene scritta in Git, cifrata con SOPS, come credenziali per l&apos;immagine di %2</translation>
+    </message>
+    <message>
+        <source>%1 is not deployed, or its secrets are not on this computer</source>
+        <translation>il deploy di %1 non è stato eseguito, oppure i suoi segreti non sono su questo computer</translation>
+    </message>
+    <message>
+        <source>There is no certificate “%1”. The cluster has: %2</source>
+        <translation>Il certificato “%1” non esiste. Il cluster ha: %2</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>certificates</comment>
+        <translation>nessuno</translation>
+    </message>
+    <message>
+        <source>No certificate has a failed attempt to retry.</source>
+        <translation>Nessun certificato ha un tentativo fallito da ripetere.</translation>
+    </message>
+    <message>
+        <source>cert-manager is ordering %1. The cluster&apos;s health shows the result.</source>
+        <translation>cert-manager sta richiedendo %1. Lo stato del cluster mostra il risultato.</translation>
+    </message>
+    <message>
+        <source>Site files</source>
+        <translation>File del sito</translation>
+    </message>
+    <message>
+        <source>Add the Containerfile, nginx.conf and the workflow to the repository of %1, and push to %2.</source>
+        <translation>Aggiungi Containerfile, nginx.conf e il workflow al repository di %1, ed esegui il push su %2.</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Immagine</translation>
+    </message>
+    <message>
+        <source>After the first push, make %1 public, or give the application a registry login.</source>
+        <translation>Dopo il primo push, rendi pubblica %1, oppure assegna all&apos;applicazione le credenziali del registry.</translation>
+    </message>
+    <message>
+        <source>DNS record</source>
+        <translation>Record DNS</translation>
+    </message>
+    <message>
+        <source>Point %1 at your tunnel.</source>
+        <translation>Fai puntare %1 al tuo tunnel.</translation>
+    </message>
+    <message>
+        <source>Point %1 at the load balancer or its Elastic IP.</source>
+        <translation>Fai puntare %1 al load balancer o al suo Elastic IP.</translation>
+    </message>
+    <message>
+        <source>Point %1 at your router&apos;s public address.</source>
+        <translation>Fai puntare %1 all&apos;indirizzo pubblico del tuo router.</translation>
+    </message>
+    <message>
+        <source>Router</source>
+        <translation>Router</translation>
+    </message>
+    <message>
+        <source>Forward ports 80 and 443 to %1.</source>
+        <translation>Inoltra le porte 80 e 443 a %1.</translation>
+    </message>
+    <message>
+        <source>Deploy key</source>
+        <translation>Chiave di deploy</translation>
+    </message>
+    <message>
+        <source>Give it write access, so that Flux can commit each new version.</source>
+        <translation>Concedile l&apos;accesso in scrittura, così Flux può fare il commit di ogni nuova versione.</translation>
+    </message>
+    <message>
+        <source>retry every failed certificate order now, or order one certificate, such as blog/blog-tls</source>
+        <translation>ripeti ora ogni richiesta di certificato fallita, oppure richiedi un certificato, come blog/blog-tls</translation>
+    </message>
+    <message>
+        <source>add an image to the lab&apos;s registry, as a site&apos;s workflow would</source>
+        <translation>aggiungi un&apos;immagine al registry del laboratorio, come farebbe il workflow di un sito</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s registry has %1.</source>
+        <translation>Il registry del laboratorio contiene %1.</translation>
+    </message>
+    <message>
+        <source>Image: %1</source>
+        <translation>Immagine: %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -18543,6 +18816,81 @@ Codici di uscita: 0 fatto o nessuna modifica, 1 errore, 2 il piano ha modifiche.
     <message>
         <source>VM %1 is gone; plan again</source>
         <translation>la VM %1 non c&apos;è più; rifai il piano</translation>
+    </message>
+</context>
+<context>
+    <name>castello::WebsiteCommands</name>
+    <message>
+        <source>Select at least one file.</source>
+        <translation>Seleziona almeno un file.</translation>
+    </message>
+    <message>
+        <source>%1 has changed since this dialog opened. Cancel, and start again.</source>
+        <translation>%1 è cambiato dopo l&apos;apertura di questa finestra. Annulla e ricomincia.</translation>
+    </message>
+    <message>
+        <source>Retry failed certificates</source>
+        <translation>Riprova i certificati falliti</translation>
+    </message>
+    <message>
+        <source>Asks cert-manager to order each certificate again whose last attempt failed</source>
+        <translation>Chiede a cert-manager di richiedere di nuovo ogni certificato il cui ultimo tentativo è fallito</translation>
+    </message>
+    <message>
+        <source>Asking cert-manager…</source>
+        <translation>Richiesta a cert-manager…</translation>
+    </message>
+    <message>
+        <source>Write the Hugo site&apos;s files…</source>
+        <translation>Scrivi i file del sito Hugo…</translation>
+    </message>
+    <message>
+        <source>Writes the Containerfile, the nginx configuration and the workflow into the site&apos;s folder</source>
+        <translation>Scrive il Containerfile, la configurazione di nginx e il workflow nella cartella del sito</translation>
+    </message>
+    <message>
+        <source>Add a Hugo blog first</source>
+        <translation>Aggiungi prima un blog Hugo</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the Hugo site “%1”</source>
+        <translation>Scegli la cartella del sito Hugo “%1”</translation>
+    </message>
+    <message>
+        <source>The files in %1 are up to date.</source>
+        <translation>I file in %1 sono aggiornati.</translation>
+    </message>
+    <message>
+        <source>Files of the site “%1”</source>
+        <translation>File del sito “%1”</translation>
+    </message>
+    <message>
+        <source>These files are written into %1.</source>
+        <translation>Questi file vengono scritti in %1.</translation>
+    </message>
+    <message>
+        <source>Write the files</source>
+        <translation>Scrivi i file</translation>
+    </message>
+    <message>
+        <source>Replace %1</source>
+        <translation>Sostituisci %1</translation>
+    </message>
+    <message>
+        <source>Create %1</source>
+        <translation>Crea %1</translation>
+    </message>
+    <message>
+        <source>Show the changes of</source>
+        <translation>Mostra le modifiche di</translation>
+    </message>
+    <message>
+        <source>Changes of the file</source>
+        <translation>Modifiche del file</translation>
+    </message>
+    <message>
+        <source>The files are in %1. Commit and push them to publish the site.</source>
+        <translation>I file sono in %1. Esegui commit e push per pubblicare il sito.</translation>
     </message>
 </context>
 <context>

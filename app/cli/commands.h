@@ -84,6 +84,7 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> deployKey(
     Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> renew(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> fluxReconcile(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> fluxDiff(
@@ -105,6 +106,7 @@ namespace castello::cli {
 [[nodiscard]] Async<int> labReset(
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labExec(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> labPush(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> labAws(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> awsPolicy(
     Arguments arguments, const Console *console, std::stop_token stop);

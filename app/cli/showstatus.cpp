@@ -155,6 +155,25 @@ QJsonObject toJson(const Row &row)
     return object;
 }
 
+QJsonArray showPublishing(const Console &console, const QList<Publishing> &publishing)
+{
+    QJsonArray shown;
+    for (const Publishing &it : publishing) {
+        console.print(u"  %1 %2"_s.arg(Text::tr("Image: %1").arg(it.app), -33)
+                .arg(publishingCaption(it.health)));
+        if (const Diagnosis &diagnosis = it.health.diagnosis; !diagnosis.cause.isEmpty()) {
+            console.print(u"    "_s + diagnosis.remedy.after(diagnosis.cause));
+        }
+        shown.append(QJsonObject {{u"app"_s, it.app},
+            {u"running"_s, it.running},
+            {u"newest"_s, it.newest},
+            {u"placeholder"_s, it.isPlaceholder},
+            {u"state"_s, stableName(it.health.state)},
+            {u"reason"_s, it.health.reason}});
+    }
+    return shown;
+}
+
 } // namespace
 
 QJsonArray showFluxParts(const Console &console, const QList<ObservedKustomization> &parts)
@@ -172,7 +191,10 @@ QJsonArray showFluxParts(const Console &console, const QList<ObservedKustomizati
     return shown;
 }
 
-void showStatus(const Console &console, const Cluster &cluster, const Target &target)
+void showStatus(const Console &console,
+    const Cluster &cluster,
+    const Target &target,
+    const QList<Publishing> &publishing)
 {
     const Site &site = *cluster.site;
     const ObservedWorld &world = cluster.world;
@@ -195,6 +217,7 @@ void showStatus(const Console &console, const Cluster &cluster, const Target &ta
     }
     const QJsonArray flux = showFluxParts(
         console, world.gitOps ? world.gitOps->kustomizations : QList<ObservedKustomization>());
+    const QJsonArray images = showPublishing(console, publishing);
     const QStringList missing = world.gitOps ? world.gitOps->missing : QStringList();
     if (!missing.isEmpty()) {
         console.print(
@@ -236,6 +259,7 @@ void showStatus(const Console &console, const Cluster &cluster, const Target &ta
         {u"livesUntil"_s, end ? end->toString(Qt::ISODate) : QJsonValue()},
         {u"machines"_s, machines},
         {u"flux"_s, flux},
+        {u"publishing"_s, images},
         {u"missing"_s, QJsonArray::fromStringList(missing)},
         {u"available"_s, available},
         {u"elsewhere"_s, castello::toJson(elsewhere)},

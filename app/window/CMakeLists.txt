@@ -36,6 +36,7 @@ target_sources(castello_window PRIVATE
     commands/themecommands.cpp
     commands/tofucommand.cpp
     commands/versionscommand.cpp
+    commands/websitecommands.cpp
     desktopnotifier.cpp
     files/autosave.cpp
     files/fileguard.cpp

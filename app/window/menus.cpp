@@ -79,7 +79,12 @@ TopBarMenus makeMenus(QMenuBar *bar,
     });
     fill(file,
         actions,
-        {kSeparator, u"file.save"_s, u"file.saveAs"_s, u"file.generate"_s, u"file.exportTofu"_s});
+        {kSeparator,
+            u"file.save"_s,
+            u"file.saveAs"_s,
+            u"file.generate"_s,
+            u"file.siteFiles"_s,
+            u"file.exportTofu"_s});
     fill(file->addMenu(Text::tr("Dia&gram")),
         actions,
         {u"diagram.export"_s, u"diagram.copy"_s, kSeparator, u"diagram.hideAddresses"_s});
@@ -158,6 +163,7 @@ TopBarMenus makeMenus(QMenuBar *bar,
             u"flux.suspend"_s,
             u"flux.resume"_s,
             u"flux.doctor"_s,
+            u"cluster.renew"_s,
             kSeparator,
             u"run.move"_s,
             u"run.destroy"_s,

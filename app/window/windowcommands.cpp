@@ -24,6 +24,7 @@
 #include "app/window/commands/themecommands.h"
 #include "app/window/commands/tofucommand.h"
 #include "app/window/commands/versionscommand.h"
+#include "app/window/commands/websitecommands.h"
 #include "app/window/files/fileguard.h"
 #include "app/window/mainwindow.h"
 #include "app/window/workbench.h"
@@ -189,6 +190,7 @@ void MainWindow::addWorkbenchCommands()
     const JobCommands::Context context {&m_workspace, &m_actions, m_messages, m_workbench};
     new ExportCommands(context);
     new MaintenanceCommands(context);
+    new WebsiteCommands(context);
     new MigrateCommand(context);
     new MoveCommand(context);
     for (const ProviderTool &tool : providerTools()) {

@@ -62,6 +62,9 @@ void Workbench::addDesignPanels()
         // With its parent at once: a new parent would apply the style sheet to every field again.
         auto *inspector = new InspectorPanel(m_workspace, m_panels[u"inspector"_s]);
         inspector->setCommands(subjectCommands);
+        connect(inspector, &InspectorPanel::siteFilesWanted, this, [this] {
+            commands({u"file.siteFiles"_s}).first()->trigger();
+        });
         connect(inspector, &InspectorPanel::codeWanted, this, [this] { setMode(Mode::Code); });
         return inspector;
     });

@@ -48,6 +48,7 @@ target_sources(castello_engine PRIVATE
     health/logreader.cpp
     health/lookout.cpp
     health/podaccess.cpp
+    health/publishingstate.cpp
     machines/configdrift.cpp
     machines/controlplane.cpp
     machines/cutoffhosts.cpp
@@ -69,6 +70,7 @@ target_sources(castello_engine PRIVATE
     operations/operations.cpp
     operations/recovery.cpp
     operations/recoverytext.cpp
+    operations/renewal.cpp
     operations/takeback.cpp
     preflight/addresscheck.cpp
     preflight/imagecheck.cpp

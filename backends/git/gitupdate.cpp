@@ -198,7 +198,7 @@ bool Updating::merge(git_oid &merged,
     // Where both changed the same lines, or one deleted what the other changed, the person's file
     // stays whole: half of each would be a file that nobody wrote.
     for (const Conflict &conflict : conflictsIn(index.get())) {
-        const bool isOurs = conflict.before && conflict.person && conflict.we
+        const bool isOurs = conflict.before && conflict.person
             && hasOnlyOtherVersions(m_repository, conflict.before->id, conflict.person->id);
         if (!isOurs) {
             keptByHand << QString::fromUtf8(conflict.path);

@@ -123,11 +123,12 @@ Async<QJsonObject> KubernetesObjects::applyOne(KubernetesRoute route,
 Async<void> KubernetesObjects::patchOne(KubernetesRoute route,
     std::shared_ptr<Kinds> kinds,
     KubernetesRef object,
+    QByteArray subresource,
     QJsonObject fields,
     std::stop_token stop)
 {
     CASTELLO_CO_TRY(target, targetOf(route, kinds, object, stop));
-    co_return co_await patchKubernetes(route, target, fields, stop);
+    co_return co_await patchKubernetes(route, target + subresource, fields, stop);
 }
 
 Async<void> KubernetesObjects::removeOne(
@@ -205,7 +206,14 @@ Async<QJsonObject> KubernetesObjects::tryOut(
 Async<void> KubernetesObjects::patch(
     KubernetesRef object, QJsonObject fields, std::stop_token stop) const
 {
-    return patchOne(m_route, m_kinds, std::move(object), std::move(fields), std::move(stop));
+    return patchOne(m_route, m_kinds, std::move(object), {}, std::move(fields), std::move(stop));
+}
+
+Async<void> KubernetesObjects::patchStatus(
+    KubernetesRef object, QJsonObject fields, std::stop_token stop) const
+{
+    return patchOne(
+        m_route, m_kinds, std::move(object), "/status", std::move(fields), std::move(stop));
 }
 
 Async<void> KubernetesObjects::remove(KubernetesRef object, std::stop_token stop) const

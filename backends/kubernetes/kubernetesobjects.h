@@ -46,6 +46,9 @@ public:
     /// A merge patch, in which null takes a field away. Errors: also NotFound.
     [[nodiscard]] Async<void> patch(
         KubernetesRef object, QJsonObject fields, std::stop_token stop) const;
+    /// The same of the object's `status` subresource.
+    [[nodiscard]] Async<void> patchStatus(
+        KubernetesRef object, QJsonObject fields, std::stop_token stop) const;
     /// Nothing when there is none, or when the kind is not known.
     [[nodiscard]] Async<std::optional<QJsonObject>> read(
         KubernetesRef object, std::stop_token stop) const;
@@ -66,6 +69,7 @@ private:
     [[nodiscard]] static Async<void> patchOne(KubernetesRoute route,
         std::shared_ptr<Kinds> kinds,
         KubernetesRef object,
+        QByteArray subresource,
         QJsonObject fields,
         std::stop_token stop);
     [[nodiscard]] static Async<void> removeOne(KubernetesRoute route,

@@ -36,6 +36,10 @@ QByteArray collectionOf(Watched kind)
         "/apis/longhorn.io/v1beta2/backuptargets",
         "/apis/longhorn.io/v1beta2/backups",
         "/apis/longhorn.io/v1beta2/recurringjobs",
+        "/apis/image.toolkit.fluxcd.io/v1/imagerepositories",
+        "/apis/image.toolkit.fluxcd.io/v1/imagepolicies",
+        "/apis/image.toolkit.fluxcd.io/v1/imageupdateautomations",
+        "/apis/acme.cert-manager.io/v1/challenges",
         "/apis/cert-manager.io/v1/certificates"};
     static_assert(kPaths.size() == size_t(Watched::Certificates) + 1);
     return kPaths.at(size_t(kind));
@@ -67,8 +71,9 @@ QJsonObject slimmed(QJsonObject object)
     for (const QStringView list : {u"containers", u"initContainers"}) {
         QJsonArray containers;
         for (const QJsonValue container : spec.value(list).toArray()) {
-            containers.append(QJsonObject {
-                {u"name"_s, container[u"name"]}, {u"ports"_s, container[u"ports"].toArray()}});
+            containers.append(QJsonObject {{u"name"_s, container[u"name"]},
+                {u"image"_s, container[u"image"]},
+                {u"ports"_s, container[u"ports"].toArray()}});
         }
         spec.insert(list, containers);
     }

@@ -10,6 +10,7 @@ target_sources(castello_opening PRIVATE
     opensite.cpp
     setup/gitchecks.cpp
     setup/keyentries.cpp
+    setup/publishingsteps.cpp
     setup/setupchecks.cpp
     target.cpp
     tokens.cpp

@@ -45,6 +45,7 @@ constexpr auto kCommandForms = std::to_array<CommandForm>({
     {Suggestion::PreviousLogs, "logs", "NAME", "--previous"},
     {Suggestion::Recover, "recover"},
     {Suggestion::RecoverFromSnapshot, "recover", "", "--from SNAPSHOT"},
+    {Suggestion::RenewCertificate, "renew", "CERTIFICATE"},
     {Suggestion::Restart, "restart", "NAME"},
     {Suggestion::Restore, "restore", "PVC BACKUP"},
     {Suggestion::Scale, "scale", "WORKLOAD REPLICAS"},

@@ -43,6 +43,7 @@ enum class Suggestion {
     PreviousLogs,
     Recover,
     RecoverFromSnapshot,
+    RenewCertificate,
     Restart,
     Restore,
     Scale,

@@ -367,6 +367,7 @@ struct App
     QMap<QString, QString> secrets {}; ///< environment variable → key store entry
     AppResources resources {};
     QString healthPath {}; ///< of the readiness probe; empty = it only opens the port
+    QString credentials {}; ///< key store entry with the registry's `USER:TOKEN`; empty = public
     friend bool operator==(const App &, const App &) = default;
 };
 

@@ -345,6 +345,7 @@ inline constexpr auto kFields<App> = std::to_array<Field<App>>({
     stated<&App::replicas>(u"replicas", Between<1, 100>()),
     optional<&App::follow>(u"follow"),
     optional<&App::healthPath>(u"healthPath"),
+    optional<&App::credentials>(u"credentials"),
     optional<&App::env>(u"env", AsTexts()),
     optional<&App::secrets>(u"secrets", AsTexts()),
     optional<&App::volumes>(u"volumes"),

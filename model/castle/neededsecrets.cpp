@@ -66,6 +66,9 @@ QList<NeededSecret> neededSecrets(const Castle &castle)
         add({entry, Text::tr("Secret in a Talos patch")});
     }
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
+        add({app.credentials,
+            Text::tr("Registry login for the image of %1").arg(name),
+            Form::Login});
         for (const auto &[variable, entry] : app.secrets.asKeyValueRange()) {
             add({entry, Text::tr("Variable %1 of the application %2").arg(variable, name)});
         }

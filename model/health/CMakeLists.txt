@@ -4,6 +4,7 @@ target_sources(castello_model PRIVATE
     assess.cpp
     backuphealth.cpp
     castleevent.cpp
+    challenges.cpp
     drill.cpp
     fluxhealth.cpp
     healthitem.cpp
@@ -12,6 +13,7 @@ target_sources(castello_model PRIVATE
     loglines.cpp
     machinehealth.cpp
     observedcastle.cpp
+    publishing.cpp
     rootcauses.cpp
     storagehealth.cpp
     upkeep.cpp

@@ -4,6 +4,10 @@
 #include "model/base/text.h"
 #include "model/generate/flux/fluxitems.h"
 #include "model/health/assess.h"
+#include "model/health/challenges.h"
+#include "model/health/publishing.h"
+
+#include <QJsonArray>
 
 namespace castello {
 
@@ -60,6 +64,20 @@ HealthItem fluxItem(
     return item;
 }
 
+/// Replaces the general advice of a certificate that has not been issued or renewed.
+void explainByChallenge(
+    const ObservedCastle &seen, const QJsonObject &certificate, HealthItem &item)
+{
+    const QJsonArray names = certificate[u"spec"][u"dnsNames"].toArray();
+    for (const QJsonObject &challenge : seen.objects[Watched::Challenges]) {
+        const auto diagnosis = diagnoseChallenge(challenge, item.name, {});
+        if (diagnosis && names.contains(challenge[u"spec"][u"dnsName"])) {
+            item.set(
+                item.state, item.reason, challenge[u"status"][u"reason"].toString(), *diagnosis);
+        }
+    }
+}
+
 /// Source: cert-manager 1.20, CertificateStatus and internal/controller/certificates/policies.
 HealthItem certificateItem(
     const ObservedCastle &seen, const QString &key, const QJsonObject &object)
@@ -106,6 +124,9 @@ HealthItem certificateItem(
     } else {
         item.set(HealthState::Progressing, u"Issuing"_s, said);
     }
+    if (item.state != HealthState::Healthy) {
+        explainByChallenge(seen, object, item);
+    }
     return item;
 }
 
@@ -121,6 +142,9 @@ QList<HealthItem> fluxHealth(const ObservedCastle &seen)
         for (const auto &[key, object] : objects.asKeyValueRange()) {
             items.append(fluxItem(seen, type, key, object));
         }
+    }
+    for (const Publishing &publishing : publishingOf(seen)) {
+        items.append(publishing.health);
     }
     const ObjectsByName certificates = seen.objects[Watched::Certificates];
     for (const auto &[key, object] : certificates.asKeyValueRange()) {

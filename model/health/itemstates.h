@@ -58,6 +58,7 @@ struct ClusterSnapshot
     std::optional<WorldView> world {}; ///< nothing = not observed
     QHash<QString, ItemState> troubles {}; ///< see troubleStates
     int attention = 0; ///< the number of health items that need attention
+    QHash<QString, QString> captions {}; ///< by path, what an item's card says about its state
 };
 
 /// The paths of the items that show this health item: its own and the services that it is part of,

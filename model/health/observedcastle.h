@@ -26,6 +26,10 @@ enum class Watched {
     BackupTargets,
     Backups,
     RecurringJobs,
+    ImageRepositories,
+    ImagePolicies,
+    ImageAutomations,
+    Challenges,
     Certificates,
 };
 

@@ -133,6 +133,25 @@ PodTally tally(const ObservedCastle &seen, const Workload &workload)
     return all;
 }
 
+/// The readiness probe of an application tries its port.
+std::optional<Diagnosis> portDiagnosis(const ObservedCastle &seen, const Workload &workload)
+{
+    const auto app = seen.castle.apps.constFind(workload.space);
+    const auto isRunning = [](const QJsonObject &pod) {
+        return pod[u"status"][u"containerStatuses"][0][u"state"][u"running"].isObject();
+    };
+    if (app == seen.castle.apps.cend() || workload.name != app.key()
+        || std::ranges::none_of(workload.pods, isRunning)) {
+        return std::nullopt;
+    }
+    return Diagnosis {Text::tr("Its pods run, but do not answer on port %1.").arg(app->port),
+        (app->healthPath.isEmpty()
+                ? Text::tr("Set apps.%1.port to the port on which the image listens.")
+                : Text::tr("Set apps.%1.port to the port on which the image listens, and check its "
+                           "healthPath."))
+            .arg(app.key())};
+}
+
 } // namespace
 
 HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
@@ -187,7 +206,7 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
                                "five minutes.")
                     : Text::tr("Bring those back.")});
     } else if (item.since.isValid() && item.since.secsTo(seen.now) > kProgressSeconds) {
-        item.set(state, u"NotReady"_s, item.words, unknown);
+        item.set(state, u"NotReady"_s, item.words, portDiagnosis(seen, workload).value_or(unknown));
     } else {
         item.state = HealthState::Progressing;
         return item;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_model PRIVATE
     addressrules.cpp
+    acmenames.cpp
     appdatarules.cpp
     apprules.cpp
     backuprules.cpp

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
+#include "model/castle/secretreferences.h"
 #include "model/edit/gestures.h"
 #include "model/generate/flux/fluxcomponents.h"
+#include "model/generate/flux/imageupdates.h"
 #include "model/providers/porting.h"
+#include "model/validate/acmenames.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
 
@@ -30,7 +33,14 @@ void checkImage(const QString &app, const QString &image, const QString &follow,
         uR"(\A(?:localhost/|[\w-]*[.:][\w.:-]*/)?[a-z0-9]+(?:[._-]+[a-z0-9]+)*)"
         uR"((?:/[a-z0-9]+(?:[._-]+[a-z0-9]+)*)*(?::\w[\w.-]*)?(?:@sha256:[0-9a-f]{64})?\z)"_s);
     const QStringList path {u"apps"_s, app, u"image"_s};
-    if (!form.match(image).hasMatch()) {
+    const QString lowered = imageName(image).toLower() + image.sliced(imageName(image).size());
+    if (!form.match(image).hasMatch() && form.match(lowered).hasMatch()) {
+        findings.error("app-image",
+            path,
+            Text::tr("The name of an image cannot have capital letters"),
+            Text::tr("Write %1.").arg(lowered),
+            quickfix::write(path, lowered));
+    } else if (!form.match(image).hasMatch()) {
         findings.error("app-image",
             path,
             Text::tr("“%1” is no image").arg(image),
@@ -40,6 +50,68 @@ void checkImage(const QString &app, const QString &image, const QString &follow,
             path,
             Text::tr("“%1” has no version, and may be another image at the next deploy").arg(image),
             Text::tr("Add the version: %1:1.4.").arg(image.section(u':', 0, 0)));
+    }
+}
+
+/// The official images of these web servers listen on port 80.
+void checkPort(const QString &name, const App &app, Findings &findings)
+{
+    static const QRegularExpression server(
+        uR"(\A(docker\.io/)?(library/)?(nginx|httpd|caddy|traefik/whoami)\z)"_s);
+    const QStringList path {u"apps"_s, name, u"port"_s};
+    if (app.port == App().port && imageName(app.image).contains(server)) {
+        findings.warning("app-port",
+            path,
+            Text::tr(
+                "%1 listens on port 80 unless it is configured otherwise, but apps.%2.port is %3")
+                .arg(imageName(app.image), name)
+                .arg(app.port),
+            Text::tr("Set the port to 80."),
+            quickfix::write(path, u"80"_s));
+    }
+}
+
+void checkImageLogin(const Castle &castle, const QString &name, Findings &findings)
+{
+    const QString entry = castle.apps.value(name).credentials;
+    const QStringList path {u"apps"_s, name, u"credentials"_s};
+    if (!entry.isEmpty() && (!entry.startsWith(kRegistryEntryPrefix) || !isDnsLabel(entry))) {
+        findings.error("app-login",
+            path,
+            Text::tr("This is not a registry login; name a key store entry that starts with "
+                     "“registry”, such as registry-blog"));
+    } else if (!entry.isEmpty() && castle.secrets.cluster.isEmpty()) {
+        findings.warning("app-login",
+            path,
+            Text::tr(
+                "The image of %1 is pulled without its login, because the cluster has no SOPS key")
+                .arg(name),
+            Text::tr(
+                "Create the key with “castello identity cluster”, or in the set-up checklist."));
+    }
+}
+
+/// Only a warning: released castles have such names, and the lab accepts them.
+void checkCertificateName(
+    const Castle &castle, const QStringList &path, const QString &host, Findings &findings)
+{
+    const AcmeRefusal refusal = acmeRefusalOf(host);
+    if (!castle.components.certManager || host.isEmpty()) {
+        return;
+    }
+    if (refusal == AcmeRefusal::Example) {
+        findings.placeholder(castle,
+            "certificate-host",
+            path,
+            Text::tr("%1 is an example, which is fine in the lab. Let’s Encrypt refuses it; "
+                     "write your own host name before a real deploy")
+                .arg(host));
+    } else if (refusal == AcmeRefusal::NotPublic) {
+        findings.warning("certificate-host",
+            path,
+            Text::tr("Let’s Encrypt issues no certificate for %1, because it is not in a public "
+                     "domain; use a name in a domain that you own")
+                .arg(host));
     }
 }
 
@@ -67,8 +139,8 @@ void checkFollow(const Castle &castle, const QString &app, Findings &findings)
     } else if (wanted.port != App().port && !isPinned(wanted.image)) {
         findings.error("app-follow",
             {u"apps"_s, app, u"image"_s},
-            Text::tr("Until there is an image, an empty web server runs, which answers on "
-                     "port %1 only")
+            Text::tr(
+                "Until there is an image, an empty web server runs, which answers on port %1 only")
                 .arg(App().port),
             Text::tr("Give the image the version that is to run first."));
     } else if (wanted.healthPath.size() > 1 && !isPinned(wanted.image)) {
@@ -139,6 +211,7 @@ void checkHost(const Castle &castle,
                      "components.metallb.pool."),
             bring(castle, PaletteKind::Ingress));
     }
+    checkCertificateName(castle, path, name, findings);
     hosts.insert(name, path.at(1));
 }
 
@@ -186,9 +259,8 @@ void checkGateway(const Castle &castle, Findings &findings)
     } else if (has.certManager && hosts.isEmpty()) {
         findings.warning("gateway",
             path,
-            Text::tr(
-                "Traefik redirects to HTTPS, where the Gateway has no listener; write the names "
-                "of your routes as its hosts"));
+            Text::tr("Traefik redirects to HTTPS, where the Gateway has no listener; write the "
+                     "names of your routes as its hosts"));
     } else if (!has.certManager && !hosts.isEmpty()) {
         findings.warning("gateway",
             path,
@@ -223,6 +295,8 @@ void checkApps(const Castle &castle, Findings &findings)
         checkName(castle, name, findings);
         checkImage(name, app.image, app.follow, findings);
         checkFollow(castle, name, findings);
+        checkPort(name, app, findings);
+        checkImageLogin(castle, name, findings);
         checkHost(castle, {u"apps"_s, name, u"host"_s}, app.host, hosts, findings);
     }
     if (const auto &monitoring = castle.components.monitoring) {
@@ -231,6 +305,10 @@ void checkApps(const Castle &castle, Findings &findings)
             monitoring->host,
             hosts,
             findings);
+    }
+    for (const QString &host : castle.components.gatewayApi.value_or(GatewayApi()).hosts) {
+        checkCertificateName(
+            castle, {u"components"_s, u"gatewayApi"_s, u"hosts"_s}, host, findings);
     }
     const auto &certificates = castle.components.certManager;
     if (!hosts.isEmpty() && certificates && certificates->issuer == AcmeIssuer::Staging) {

@@ -3,6 +3,7 @@
 #include "model/base/text.h"
 #include "model/edit/alterations.h"
 #include "model/generate/tofu/tofuproject.h"
+#include "model/validate/acmenames.h"
 #include "model/validate/rules.h"
 
 #include <QDir>
@@ -269,13 +270,22 @@ void checkEmail(const Castle &castle, Findings &findings)
         return;
     }
     const QStringList path {u"components"_s, u"certManager"_s, u"email"_s};
+    const QString domain = certManager->email.section(u'@', -1);
+    const AcmeRefusal refusal = acmeRefusalOf(domain);
     if (!form.match(certManager->email).hasMatch()) {
         findings.error("certificate-email",
             path,
             Text::tr("“%1” is not an e-mail address").arg(certManager->email),
             Text::tr("Write the one at which Let’s Encrypt reaches you."));
-    } else if (certManager->email == kExampleEmail) {
+    } else if (refusal == AcmeRefusal::NotPublic) {
         findings.warning("certificate-email",
+            path,
+            Text::tr("Let’s Encrypt refuses e-mail addresses at %1, because it is not a public "
+                     "domain; write another address")
+                .arg(domain));
+    } else if (refusal == AcmeRefusal::Example) {
+        findings.placeholder(castle,
+            "certificate-email",
             path,
             Text::tr("This e-mail address is an example, which is fine in the lab. Let’s Encrypt "
                      "refuses it; write your own before a real deploy"));

@@ -24,6 +24,9 @@ public:
         const QString &summary,
         const QString &detail = {},
         const std::optional<DocumentChange> &fix = {});
+    /// A value that only an example can have: a hint in a sample, and a warning in a user's castle.
+    void placeholder(
+        const Castle &castle, const char *rule, const QStringList &path, const QString &summary);
 
     void append(const QList<Diagnostic> &findings) { m_list += findings; }
     [[nodiscard]] QList<Diagnostic> take() { return std::move(m_list); }

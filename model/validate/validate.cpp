@@ -142,6 +142,15 @@ void Findings::warning(const char *rule,
         fix});
 }
 
+void Findings::placeholder(
+    const Castle &castle, const char *rule, const QStringList &path, const QString &summary)
+{
+    warning(rule, path, summary);
+    if (!castle.id) {
+        m_list.last().severity = Severity::Hint;
+    }
+}
+
 QList<Diagnostic> validate(const Castle &castle)
 {
     Findings findings;

@@ -67,7 +67,7 @@ const QList<ProductVersions> &products()
         const QJsonObject all = toJson(readYaml(text).value()).toObject();
         QList<ProductVersions> read;
         const QString keys = u"talos kubernetes flux longhorn cilium metallb traefik certManager "
-                             "metricsServer monitoring gatewayApi snapshotController"_s;
+                             "metricsServer monitoring gatewayApi snapshotController hugo nginx"_s;
         for (const QString &key : keys.split(u' ')) {
             read.append(readProduct(all, key));
         }

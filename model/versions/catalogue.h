@@ -22,6 +22,8 @@ enum class Product {
     Monitoring,
     GatewayApi,
     SnapshotController,
+    Hugo,
+    Nginx,
 };
 
 struct Release

@@ -55,6 +55,9 @@ bool isUsed(const Castle &castle, Product product)
         return has.gatewayApi.has_value();
     case Product::SnapshotController:
         return has.backups && has.backups->hasSnapshotController;
+    case Product::Hugo: // these two are in the files of a site, and a castle does not lock them
+    case Product::Nginx:
+        return false;
     }
     Q_UNREACHABLE_RETURN(false);
 }

@@ -27,8 +27,8 @@ void LiveState::setCloud(const QString &cloud)
 void LiveState::publish(ClusterSnapshot seen)
 {
     const bool hasOtherWorld = seen.world != m_seen.world;
-    const bool hasOtherTroubles
-        = seen.troubles != m_seen.troubles || seen.attention != m_seen.attention;
+    const bool hasOtherTroubles = seen.troubles != m_seen.troubles
+        || seen.attention != m_seen.attention || seen.captions != m_seen.captions;
     const QList<Diagnostic> before = findings();
     m_seen = std::move(seen);
     if (!m_seen.world || m_seen.world->ownership.ours.isEmpty()) {

@@ -17,6 +17,7 @@ castello_add_test(tofu/tst_realtofu LINK castello_engine ${options})
 
 castello_add_executable(castello-fluxstatus realflux/castello-fluxstatus.cpp)
 target_link_libraries(castello-fluxstatus PRIVATE castello_engine)
+castello_add_python_test(blog/tst_realblog FULL ${options})
 castello_add_python_test(realflux/tst_realcharts FULL DEPENDS castello-fluxstatus ${options})
 castello_add_python_test(realflux/tst_realremoval FULL DEPENDS castello-fluxstatus ${options})
 castello_add_python_test(talos/tst_talosctl FULL ${options})

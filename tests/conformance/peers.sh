@@ -28,6 +28,13 @@ fetch_opentofu() {
     done
 }
 
+# The same for the blog.
+fetch_blog_programs() {
+    [ -x "$cache_dir/blog/bin/traefik" ] ||
+        micromamba create -y -q -p "$cache_dir/blog" -c conda-forge hugo=0.162.1 nginx=1.31.1 traefik=3.7.1 dart-sass nodejs >&2 ||
+        say "Hugo, nginx, Traefik, Dart Sass and Node.js come by micromamba; without them the test of the blog is skipped"
+}
+
 install_moto() {
     [ -x "$cache_dir/moto/bin/moto_server" ] ||
         { python3 -m venv "$cache_dir/moto" && "$cache_dir/moto/bin/pip" install -q 'moto[server]==5.2.7'; } >&2 ||
@@ -70,7 +77,11 @@ install_age_for_the_web() {
 conformance_here() {
     build_here dev
     cd "$source_dir" || exit
-    export PATH=$cache_dir/bin:$cache_dir/peers/bin:$cache_dir/tofu/bin:$PATH CASTELLO_CONFORMANCE=1
+    export PATH=$cache_dir/bin:$cache_dir/peers/bin:$cache_dir/tofu/bin:$PATH:$cache_dir/blog/bin CASTELLO_CONFORMANCE=1
+    if [ "${1:-}" = blog ]; then
+        ctest --preset dev -R '^tst_realblog$' "${@:2}"
+        return
+    fi
     [ "${1:-}" = tofu ] || install_moto
     if [ "${1:-}" = aws ]; then
         CASTELLO_INTERLEAVINGS=10000 ctest --preset dev --parallel "$jobs" -R '^tst_(moto|motolife|awsrival)$' "${@:2}"

@@ -7,6 +7,7 @@
 #include "backends/engine/flux/fluxcontrol.h"
 #include "backends/engine/flux/workloads.h"
 #include "backends/engine/observation/observer.h"
+#include "backends/engine/operations/renewal.h"
 #include "backends/engine/secrets/fluxkeys.h"
 #include "model/base/text.h"
 #include "model/doctor/fluxunits.h"
@@ -89,6 +90,14 @@ Async<int> order(
 Async<int> fluxReconcile(Arguments arguments, const Console *console, std::stop_token stop)
 {
     return order(FluxOrder::Reconcile, std::move(arguments), console, std::move(stop));
+}
+
+Async<int> renew(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));
+    CASTELLO_CO_TRY(said, renewCertificates(site, arguments.positional.value(1), stop));
+    console->print(said);
+    co_return 0;
 }
 
 Async<int> fluxDiff(Arguments arguments, const Console *console, std::stop_token stop)

@@ -7,6 +7,7 @@
 #include "backends/engine/health/healthwatch.h"
 #include "backends/engine/health/logreader.h"
 #include "model/base/text.h"
+#include "model/health/publishing.h"
 
 #include <QJsonArray>
 
@@ -77,7 +78,8 @@ Async<int> health(Arguments arguments, const Console *console, std::stop_token s
         items.removeIf([&](const HealthItem &item) {
             const HealthState before = states->value(item.id(), HealthState::Healthy);
             states->insert(item.id(), item.state);
-            return before == item.state && !(isFirst && arguments.isAll);
+            const bool isAlwaysShown = arguments.isAll || !publishingCaption(item).isEmpty();
+            return before == item.state && !(isFirst && isAlwaysShown);
         });
         bool hasTroubleGone = false;
         for (const QString &id : news.changes.gone) {

@@ -165,6 +165,14 @@ Async<int> labAws(Arguments arguments, const Console *console, std::stop_token s
     co_return 0;
 }
 
+Async<int> labPush(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
+    CASTELLO_CO_CHECK(lab.pushImage(arguments.positional.first(), stop));
+    console->print(Text::tr("The lab's registry has %1.").arg(arguments.positional.first()));
+    co_return 0;
+}
+
 Async<int> labAddVm(Arguments arguments, const Console *console, std::stop_token stop)
 {
     const auto vmid = readVmid(arguments.positional.at(0));

@@ -3,7 +3,9 @@
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "app/cli/showstatus.h"
+#include "backends/engine/health/publishingstate.h"
 #include "backends/engine/observation/observer.h"
+#include "model/base/text.h"
 
 namespace castello::cli {
 
@@ -15,7 +17,11 @@ Async<int> status(Arguments arguments, const Console *console, std::stop_token s
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
     CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
-    showStatus(*console, *cluster, arguments.target);
+    const auto publishing = co_await observePublishing(cluster, stop);
+    if (!publishing) {
+        console->note(Text::tr("warning: %1").arg(publishing.error().toString()));
+    }
+    showStatus(*console, *cluster, arguments.target, publishing.value_or(QList<Publishing>()));
     co_return 0;
 }
 

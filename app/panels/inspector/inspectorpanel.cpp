@@ -304,6 +304,9 @@ void InspectorPanel::buildForm()
         part->deleteLater(); // it may be what asks: its value was typed
     }
     m_rows.clear();
+    if (itemKindAt(m_workspace->selection.current()) == ItemKind::App) {
+        addSiteFilesButton();
+    }
     for (const FormSection &section : std::as_const(m_form.sections)) {
         addSection(section);
     }
@@ -315,6 +318,22 @@ void InspectorPanel::buildForm()
     if (again != m_rows.cend()) {
         (*again)->input()->setFocus();
     }
+}
+
+void InspectorPanel::addSiteFilesButton()
+{
+    auto *button = new QPushButton(tr("Write the Hugo site's files…"), m_formBox);
+    button->setObjectName(u"inspectorSiteFiles"_s);
+    m_formBox->layout()->addWidget(button);
+    connect(button, &QPushButton::clicked, this, &InspectorPanel::siteFilesWanted);
+    // The form is not rebuilt while its fields stay the same.
+    const auto follow = [this, button] {
+        const QString app = keyOf(m_workspace->selection.current());
+        button->setVisible(!m_workspace->session.castle().apps.value(app).follow.isEmpty());
+    };
+    connect(&m_workspace->session, &DocumentSession::documentChanged, button, follow);
+    connect(&m_workspace->selection, &Selection::changed, button, follow);
+    follow();
 }
 
 void InspectorPanel::addSection(const FormSection &section)

@@ -42,6 +42,7 @@ public:
 
 Q_SIGNALS:
     void codeWanted();
+    void siteFilesWanted();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -52,6 +53,7 @@ private:
     void refresh();
     void buildForm();
     void addSection(const FormSection &section);
+    void addSiteFilesButton();
     void showHeader();
     void showFindings();
     void showFacts();

@@ -66,6 +66,12 @@ TopicLook topicLook(SetupTopic topic)
             u"flux"_s,
             SetupPage::tr("Deploy key"),
             SetupPage::tr("Flux needs it to read the workloads repository.")};
+    case SetupTopic::Publishing:
+        return {u"publishing"_s,
+            u"page"_s,
+            SetupPage::tr("Publishing the site"),
+            SetupPage::tr("Castello cannot check these steps before the deploy. Afterwards, "
+                          "Operate shows what fails.")};
     case SetupTopic::Secrets:
         break;
     }
@@ -87,6 +93,8 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
         return {u"file"_s, SetupPage::tr("Use a passphrase file…")};
     case SetupFix::Connect:
         return {u"connect"_s, isReady ? SetupPage::tr("Change…") : SetupPage::tr("Connect…")};
+    case SetupFix::WriteSiteFiles:
+        return {u"siteFiles"_s, SetupPage::tr("Write the files…")};
     case SetupFix::EditItem:
         return {u"edit"_s, SetupPage::tr("Edit the addresses")};
     case SetupFix::CreateAgeKey:

@@ -4,6 +4,7 @@
 
 #include "backends/engine/health/healthwatch.h"
 #include "model/edit/itempath.h"
+#include "model/health/publishing.h"
 #include "qml/workspace/selection.h"
 
 #include <QLocale>
@@ -337,7 +338,14 @@ void CastleMonitor::publish(const std::optional<WorldView> &world)
 {
     const QList<HealthItem> troubles
         = m_phase == Phase::Watching ? m_health.troubles() : QList<HealthItem>();
-    m_live->publish({world, troubleStates(troubles, m_castle), int(troubles.size())});
+    QHash<QString, QString> captions;
+    for (const HealthItem &item :
+        m_phase == Phase::Watching ? m_health.items() : QList<HealthItem>()) {
+        if (const QString caption = publishingCaption(item); !caption.isEmpty()) {
+            captions.insert(item.items.first(), caption);
+        }
+    }
+    m_live->publish({world, troubleStates(troubles, m_castle), int(troubles.size()), captions});
 }
 
 void CastleMonitor::setPhase(Phase phase)

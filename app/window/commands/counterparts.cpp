@@ -51,6 +51,7 @@ constexpr auto kCounterparts = std::to_array<Counterpart>({
     {u"file.new", u"new"},
     {u"flux.compare", u"flux diff"},
     {u"flux.doctor", u"flux doctor"},
+    {u"cluster.renew", u"renew"},
     {u"flux.reconcile", u"flux reconcile"},
     {u"flux.resume", u"flux resume"},
     {u"flux.suspend", u"flux suspend"},

@@ -93,6 +93,10 @@ void SetupFixes::apply(SetupFix fix, const QString &argument)
     case SetupFix::Connect:
         Q_EMIT connectWanted(argument);
         break;
+    case SetupFix::WriteSiteFiles:
+        m_workspace->selection.reveal(appPath(argument));
+        m_actions->action(u"file.siteFiles"_s)->trigger();
+        break;
     case SetupFix::EditItem:
         m_workspace->selection.reveal(itemOf(argument));
         m_actions->action(u"go.inspector"_s)->trigger();

@@ -9,6 +9,8 @@
 #include "model/generate/flux/fluxapps.h"
 #include "model/generate/flux/fluxcharts.h"
 #include "model/generate/flux/fluxobjects.h"
+#include "model/generate/flux/imagelogins.h"
+#include "model/generate/flux/imageupdates.h"
 
 namespace castello {
 
@@ -67,24 +69,60 @@ Async<QByteArray> encryptAppSecret(
         : updateSops(previous, secret, encryption.identities, rules, encryption.now);
 }
 
-Async<QByteArray> encryptChartLogin(
-    SitePointer site, QString chart, QByteArray previous, QStringList *notes, std::stop_token stop)
+/// `note` is added if the Secret differs from the one in Git.
+Async<QByteArray> encryptLogin(SitePointer site,
+    YamlValue secret,
+    QByteArray previous,
+    QString note,
+    QStringList *notes,
+    std::stop_token stop)
 {
     CASTELLO_CO_TRY(encryption, encryptionForCluster(site, stop));
-    const QString entry = chartLogin(site->castle, chart);
-    const QString server = serverOf(site->castle.charts.value(chart).repository);
-    CASTELLO_CO_TRY(login, readRegistryLogin(site, entry, server));
-    const YamlValue secret = chartLoginSecret(site->castle, chart, login);
     const YamlValue before = decryptSops(previous, encryption.identities).value_or(YamlValue());
-    if (before != secret) {
-        notes->append(Text::tr("the key store entry “%1” is written to Git, encrypted with SOPS, "
-                               "as the login of the chart %2")
-                .arg(entry, chart));
+    if (before != secret && !notes->contains(note)) {
+        notes->append(note);
     }
     const SopsRules rules = manifestRules(encryption);
     co_return before.isNull()
         ? encryptSops(secret, rules, encryption.now)
         : updateSops(previous, secret, encryption.identities, rules, encryption.now);
+}
+
+Async<QByteArray> encryptChartLogin(
+    SitePointer site, QString chart, QByteArray previous, QStringList *notes, std::stop_token stop)
+{
+    const QString entry = chartLogin(site->castle, chart);
+    const QString server = serverOf(site->castle.charts.value(chart).repository);
+    CASTELLO_CO_TRY(login, readRegistryLogin(site, entry, server));
+    const QString note
+        = Text::tr("the key store entry “%1” is written to Git, encrypted with SOPS, "
+                   "as the login of the chart %2")
+              .arg(entry, chart);
+    co_return co_await encryptLogin(
+        site, chartLoginSecret(site->castle, chart, login), previous, note, notes, stop);
+}
+
+Async<QByteArray> encryptImageLogin(SitePointer site,
+    QString name,
+    QString space,
+    QByteArray previous,
+    QStringList *notes,
+    std::stop_token stop)
+{
+    const App app = site->castle.apps.value(name);
+    const QString registry = registryOf(app.image);
+    CASTELLO_CO_TRY(login, readRegistryLogin(site, app.credentials, registry));
+    // The kubelet and Flux look up Docker Hub under this name.
+    const QString server = registry == u"docker.io" ? u"https://index.docker.io/v1/"_s : registry;
+    const QString note = Text::tr("the key store entry “%1” is written to Git, encrypted with "
+                                  "SOPS, as the login for the image of %2")
+                             .arg(app.credentials, name);
+    co_return co_await encryptLogin(site,
+        registrySecret(imageLoginName(name), space, server, login),
+        previous,
+        note,
+        notes,
+        stop);
 }
 
 } // namespace
@@ -107,6 +145,15 @@ Async<AppSecrets> encryptAppSecrets(SitePointer site, WorkloadsFiles files, std:
         const QByteArray previous = files.generated.value(appSecretFile(site->castle, app));
         const auto file = co_await encryptAppSecret(site, app, previous, &secrets.notes, stop);
         secrets.files.insert(app, orPrevious(file, previous));
+    }
+    for (const QString &app : apps) {
+        const QMap<QString, QString> spaces = imageLoginFiles(site->castle, app);
+        for (const QString &path : spaces.keys()) {
+            const QByteArray previous = files.generated.value(path);
+            const auto file = co_await encryptImageLogin(
+                site, app, spaces.value(path), previous, &secrets.notes, stop);
+            secrets.imageLogins.insert(path, orPrevious(file, previous));
+        }
     }
     for (const QString &chart : site->castle.charts.keys()) {
         if (hasChartLogin(site->castle, chart)) {

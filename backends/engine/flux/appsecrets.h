@@ -13,6 +13,7 @@ struct AppSecrets
 {
     QMap<QString, QByteArray> files; ///< by application
     QMap<QString, QByteArray> chartLogins; ///< by chart
+    QMap<QString, QByteArray> imageLogins; ///< by path
     QStringList notes; ///< translated: which key store entries are written to Git or are missing
     std::optional<Error> obstacle; ///< why `files` is incomplete and must not be pushed
 };

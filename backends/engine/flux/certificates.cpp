@@ -7,6 +7,7 @@
 #include "backends/secrets/sops/sopsfile.h"
 #include "model/base/text.h"
 #include "model/generate/flux/ingresscomponents.h"
+#include "model/health/challenges.h"
 #include "model/yaml/yamljson.h"
 
 #include <QDir>
@@ -145,12 +146,15 @@ Async<void> plantSecret(
 }
 
 /// Why an order takes long: the last word of those who check that the name is ours.
-Async<QString> challengeWords(KubernetesObjects objects, QString space, std::stop_token stop)
+Async<QString> challengeWords(
+    KubernetesObjects objects, QString space, CommandScope scope, std::stop_token stop)
 {
-    const KubernetesRef challenges {
-        u"acme.cert-manager.io/v1"_s, u"Challenge"_s, std::move(space), {}};
+    const KubernetesRef challenges {u"acme.cert-manager.io/v1"_s, u"Challenge"_s, space, {}};
     CASTELLO_CO_TRY(found, objects.list(challenges, stop));
     for (const QJsonObject &challenge : std::as_const(found)) {
+        if (const auto diagnosis = diagnoseChallenge(challenge, u"%1/%1-tls"_s.arg(space), scope)) {
+            co_return diagnosis->remedy.after(diagnosis->cause);
+        }
         if (const QString words = challenge["status"_L1]["reason"_L1].toString();
             !words.isEmpty()) {
             co_return words;
@@ -299,7 +303,7 @@ Async<QString> awaitCertificate(ClusterPointer cluster,
         say(Text::tr("the certificate of %1").arg(host));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
-    CASTELLO_CO_TRY(words, challengeWords(objects, app, stop));
+    CASTELLO_CO_TRY(words, challengeWords(objects, app, cluster->site->scope, stop));
     const bool byDns = cluster->castle.components.certManager->challenge != AcmeChallenge::Http;
     co_return words.isEmpty()
         ? (byDns ? Text::tr("%1 has no certificate yet, and gets it when the entry in your DNS is "

@@ -146,7 +146,11 @@ Async<WorkloadsUpdate> prepareWorkloads(
     CASTELLO_CO_TRY(manifest, releaseManifest(site, files, stop));
     CASTELLO_CO_TRY(secrets, encryptAppSecrets(site, files, stop));
     const auto made = generateFlux(site->castle,
-        {manifest, !hasOtherRenovateFile(files.branch.keys()), secrets.files, secrets.chartLogins});
+        {manifest,
+            !hasOtherRenovateFile(files.branch.keys()),
+            secrets.files,
+            secrets.chartLogins,
+            secrets.imageLogins});
     if (!made) {
         co_return std::unexpected(made.error());
     }

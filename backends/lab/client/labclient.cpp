@@ -191,6 +191,11 @@ Async<void> LabClient::setAwsHabit(QString habit, QString value, std::stop_token
         m_socketPath, {{u"request"_s, u"aws"_s}, {u"habit"_s, habit}, {u"value"_s, value}}, stop);
 }
 
+Async<void> LabClient::pushImage(QString image, std::stop_token stop) const
+{
+    return tell(m_socketPath, {{u"request"_s, u"push"_s}, {u"image"_s, image}}, stop);
+}
+
 Async<void> LabClient::loseHost(
     QString host, std::chrono::seconds duration, std::stop_token stop) const
 {

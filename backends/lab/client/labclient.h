@@ -149,6 +149,8 @@ public:
     [[nodiscard]] Async<void> addMishap(QString kind, QString subject, std::stop_token stop) const;
     /// Makes its AWS difficult: see shell/cloud.h.
     [[nodiscard]] Async<void> setAwsHabit(QString habit, QString value, std::stop_token stop) const;
+    /// Adds `NAME:TAG` to the registry that Flux scans.
+    [[nodiscard]] Async<void> pushImage(QString image, std::stop_token stop) const;
     /// A new, empty world, whose servers run that release of Proxmox VE (`8.3`); empty = as before.
     [[nodiscard]] Async<void> reset(std::stop_token stop, QString release = {}) const;
     [[nodiscard]] Async<void> stop(std::stop_token stop) const;

@@ -14,6 +14,7 @@ target_sources(castello_lab_guests PRIVATE
     flux/decryption.cpp
     flux/fluxrelease.cpp
     flux/helmcontroller.cpp
+    flux/imagecontrollers.cpp
     flux/letsencrypt.cpp
     flux/kustomizecontroller.cpp
     flux/longhorn.cpp

@@ -22,6 +22,7 @@ struct ControllerInputs
     QList<LabelledMachine> labelled;
     QStringList running; ///< the hostnames of the machines that run
     std::optional<QStringList> reachableHosts; ///< all hosts, if not set
+    QStringList images {};
     friend bool operator==(const ControllerInputs &, const ControllerInputs &) = default;
 };
 

@@ -247,6 +247,7 @@ ControllerInputs GuestPark::inputsOf(const TalosCluster &cluster) const
             inputs.running.append(machine->hostname());
         }
     }
+    inputs.images = containerImages;
     inputs.reachableHosts = closedHouse.transform([](const auto &servers) {
         QStringList hosts;
         for (const QString &url : servers.keys()) {
@@ -270,6 +271,7 @@ void GuestPark::tickControllers(TalosCluster &cluster)
     cluster.flux.house = inputs.reachableHosts;
     cluster.flux.isGitAway = mishaps.hits(Mishap::GitAway);
     cluster.flux.tick(objects, git, now(), inputs.labelled);
+    cluster.images.tick(objects, {git, containerImages, mishaps, now()});
     cluster.certificates.tick(objects, letsEncrypt, now(), mishaps);
     bindClaims(objects, cluster.kubernetes, now());
     const StorageWorld storage {objects, cluster.kubernetes, backups, mishaps, now()};

@@ -42,6 +42,7 @@ public:
     std::optional<QMap<QString, HouseRegistry>> closedHouse;
     /// What clusters read their repositories from; null = no Git server is reached.
     const GitSource *git = nullptr;
+    QStringList containerImages; ///< `NAME:TAG` of all that Flux finds in the registries
     /// What it issued to all the clusters that there ever were.
     LetsEncrypt letsEncrypt {};
     /// What was taken out of them to be kept.

@@ -18,6 +18,11 @@ enum class Mishap {
     NoisyLog, ///< of an image or a service: 500 lines a second
     SilentAgent, ///< the QEMU guest agent of a machine
     GitAway,
+    ReadOnlyKey, ///< Flux may not push
+    PrivateImage, ///< its registry lists tags only with a login
+    AcmeAway, ///< Let's Encrypt cannot be reached
+    NoLoopback, ///< the cluster cannot reach a host name of its own
+    ClosedPort, ///< Let's Encrypt cannot reach a host name
     ExpiredCertificate, ///< `NAMESPACE/NAME`
     RegistryAway, ///< for what a machine is asked to pull
     FailingRelease, ///< of Talos: its machined fails, and takes the machine back to the other slot

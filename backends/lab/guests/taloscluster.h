@@ -7,6 +7,7 @@
 #include "backends/lab/guests/etcdcluster.h"
 #include "backends/lab/guests/flux/certmanager.h"
 #include "backends/lab/guests/flux/fluxcontrollers.h"
+#include "backends/lab/guests/flux/imagecontrollers.h"
 #include "backends/lab/guests/kubernetescluster.h"
 #include "backends/lab/guests/objects/eventrecorder.h"
 #include "backends/lab/guests/objects/workloadcontrollers.h"
@@ -27,6 +28,7 @@ struct TalosCluster
     ObjectStore objects = ObjectStore(); ///< everything that is kept as it is written
     WorkloadControllers workloads {};
     FluxControllers flux {};
+    ImageControllers images {};
     CertManager certificates {};
     EventRecorder events {};
     LonghornVolumes volumes {};

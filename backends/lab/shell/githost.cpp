@@ -27,6 +27,7 @@ using Repository = std::unique_ptr<git_repository, Deleter<git_repository_free>>
 using Commit = std::unique_ptr<git_commit, Deleter<git_commit_free>>;
 using Tree = std::unique_ptr<git_tree, Deleter<git_tree_free>>;
 using Blob = std::unique_ptr<git_blob, Deleter<git_blob_free>>;
+using Signature = std::unique_ptr<git_signature, Deleter<git_signature_free>>;
 
 Repository open(const QString &folder, const QString &remote)
 {
@@ -114,6 +115,49 @@ QMap<QString, QByteArray> GitHost::files(const QString &url, const QString &comm
     Files files {repository.get(), {}};
     git_tree_walk(tree.get(), GIT_TREEWALK_PRE, collect, &files);
     return files.found;
+}
+
+bool GitHost::commit(const QString &url,
+    const QString &branch,
+    const QMap<QString, QByteArray> &changed,
+    qint64 secondsSinceEpoch) const
+{
+    const Repository repository = open(m_folder, url);
+    const QByteArray name = "refs/heads/" + branch.toUtf8();
+    git_oid id;
+    Commit parent;
+    Tree tree;
+    if (!repository || git_reference_name_to_id(&id, repository.get(), name.constData()) != 0
+        || git_commit_lookup(std::out_ptr(parent), repository.get(), &id) != 0
+        || git_commit_tree(std::out_ptr(tree), parent.get()) != 0) {
+        return false;
+    }
+    for (const auto &[file, content] : changed.asKeyValueRange()) {
+        const QByteArray path = file.toUtf8();
+        git_tree_update update {GIT_TREE_UPDATE_UPSERT, {}, GIT_FILEMODE_BLOB, path.constData()};
+        if (git_blob_create_from_buffer(
+                &update.id, repository.get(), content.constData(), size_t(content.size()))
+                != 0
+            || git_tree_create_updated(&id, repository.get(), tree.get(), 1, &update) != 0
+            || git_tree_lookup(std::out_ptr(tree), repository.get(), &id) != 0) {
+            return false;
+        }
+    }
+    Signature author;
+    const git_commit *first = parent.get();
+    return git_signature_new(std::out_ptr(author), "Flux", "flux@lab.invalid", secondsSinceEpoch, 0)
+        == 0
+        && git_commit_create(&id,
+               repository.get(),
+               name.constData(),
+               author.get(),
+               author.get(),
+               nullptr,
+               "Update from image update automation\n",
+               tree.get(),
+               1,
+               &first)
+        == 0;
 }
 
 } // namespace castello::lab

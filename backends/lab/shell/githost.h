@@ -21,6 +21,10 @@ public:
         const QString &url, const QString &branch) const override;
     [[nodiscard]] QMap<QString, QByteArray> files(
         const QString &url, const QString &commit) const override;
+    [[nodiscard]] bool commit(const QString &url,
+        const QString &branch,
+        const QMap<QString, QByteArray> &changed,
+        qint64 secondsSinceEpoch) const override;
 
     /// Clusters are refused until their key is registered: what a person forgets at first.
     bool refusesKeys = false;

@@ -218,6 +218,7 @@ const QMap<QString, LabShell::Control> &LabShell::controls()
         {u"trouble"_s, &LabShell::addTrouble},
         {u"mishap"_s, &LabShell::addMishap},
         {u"aws"_s, &LabShell::setAwsHabit},
+        {u"push"_s, &LabShell::pushImage},
         {u"outage"_s, &LabShell::beginOutage},
         {u"drill"_s, &LabShell::drill},
         {u"vitals"_s, &LabShell::vitals},
@@ -423,6 +424,17 @@ QJsonObject LabShell::addMishap(const QJsonObject &request)
         return failed(u"The lab plays these mishaps: %1; none ends them."_s.arg(
             Mishaps::names().keys().join(u", "_s)));
     }
+    return {};
+}
+
+/// `{image}`
+QJsonObject LabShell::pushImage(const QJsonObject &request)
+{
+    const QString image = request[u"image"].toString();
+    if (!image.section(u'/', -1).contains(u':')) {
+        return failed(u"Name an image with its tag: ghcr.io/you/blog:main-1a2b3c4-1800000000."_s);
+    }
+    m_universe->guests.containerImages.append(image);
     return {};
 }
 

@@ -77,6 +77,7 @@ private:
     [[nodiscard]] QJsonObject withhold(const QJsonObject &request);
     [[nodiscard]] QJsonObject setScenario(const QJsonObject &request);
     [[nodiscard]] QJsonObject setAwsHabit(const QJsonObject &request);
+    [[nodiscard]] QJsonObject pushImage(const QJsonObject &request);
     [[nodiscard]] QJsonObject beginOutage(const QJsonObject &request);
     [[nodiscard]] QJsonObject addTrouble(const QJsonObject &request);
     [[nodiscard]] QJsonObject addMishap(const QJsonObject &request);

@@ -24,6 +24,9 @@ QHash<QString, Secret> placeholdersFor(const Castle &castle)
         entries.insert(alerts->credentials, Secret("https://rehearsal.invalid/alerts"));
     }
     for (const App &app : castle.apps) {
+        if (!app.credentials.isEmpty()) {
+            entries.insert(app.credentials, login);
+        }
         for (const QString &entry : app.secrets) {
             entries.insert(entry, Secret("rehearsal"));
         }

@@ -7,12 +7,14 @@
 #include "backends/engine/preflight/addresscheck.h"
 #include "backends/opening/setup/gitchecks.h"
 #include "backends/opening/setup/keyentries.h"
+#include "backends/opening/setup/publishingsteps.h"
 #include "backends/opening/tokens.h"
 #include "backends/providers/credentials.h"
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "model/base/text.h"
 #include "model/castle/neededsecrets.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/generate/flux/imageupdates.h"
 #include "model/providers/providerkind.h"
 
 #include <QDir>
@@ -145,10 +147,11 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
                : Text::tr(
                      "Without a backup, losing this computer means losing the cluster's secrets."),
         {SetupFix::BackUpAgeKey}};
-    const bool hasAppSecrets = std::ranges::any_of(site->castle.apps,
-                                   [](const App &app) { return !app.secrets.isEmpty(); })
-        || std::ranges::any_of(site->castle.charts.keys(),
-            [&site](const QString &chart) { return !chartLogin(site->castle, chart).isEmpty(); });
+    const bool hasAppSecrets = std::ranges::any_of(site->castle.apps, [](const App &app) {
+        return !app.secrets.isEmpty() || !app.credentials.isEmpty();
+    }) || std::ranges::any_of(site->castle.charts.keys(), [&site](const QString &chart) {
+        return !chartLogin(site->castle, chart).isEmpty();
+    });
     if (isOperator && hasAppSecrets && site->clusterRecipient.isEmpty()) {
         check.rows << SetupRow {Text::tr("Cluster key"),
             SetupState::ToDo,
@@ -219,6 +222,9 @@ QList<SetupTopic> setupTopicsOf(const Castle &castle)
     if (!neededSecrets(castle).isEmpty()) {
         topics << SetupTopic::Secrets;
     }
+    if (followsImages(castle)) {
+        topics << SetupTopic::Publishing;
+    }
     return topics;
 }
 
@@ -241,6 +247,9 @@ Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token 
     CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::AgeKey, checkAgeKey(*site), report));
     if (topics.contains(SetupTopic::Secrets)) {
         CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::Secrets, checkOtherSecrets(*site), report));
+    }
+    if (topics.contains(SetupTopic::Publishing)) {
+        report(publishingSteps(request.castle));
     }
     const auto cluster = co_await observeVms(request, stop);
     if (cluster) {

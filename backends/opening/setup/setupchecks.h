@@ -18,7 +18,8 @@ enum class SetupTopic {
     AgeKey,
     Git,
     DeployKey,
-    Secrets
+    Secrets,
+    Publishing
 };
 
 /// From good to bad. A warning does not stop a deploy.
@@ -41,6 +42,7 @@ enum class SetupFix {
     CreateDeployKey,
     CopyPublicKey, ///< the key
     EnterSecret, ///< the entry
+    WriteSiteFiles, ///< the application's name
     CheckAgain,
 };
 

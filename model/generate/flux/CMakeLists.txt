@@ -13,6 +13,7 @@ target_sources(castello_model PRIVATE
     fluxparts.cpp
     generateflux.cpp
     gitversions.cpp
+    imagelogins.cpp
     imageupdates.cpp
     ingresscomponents.cpp
     environmentpatch.cpp

@@ -3,6 +3,7 @@
 #include "model/generate/flux/fluxapps.h"
 
 #include "model/generate/flux/fluxobjects.h"
+#include "model/generate/flux/imagelogins.h"
 #include "model/generate/flux/imageupdates.h"
 #include "model/generate/flux/ingresscomponents.h"
 #include "model/yaml/yamlpath.h"
@@ -195,8 +196,13 @@ YamlValue ingress(const Components &components, const QString &name, const QStri
 QList<YamlValue> appObjects(const Castle &castle, const QString &name)
 {
     const App app = castle.apps.value(name);
-    QList<YamlValue> objects {
-        namespaceObject(name, PodSecurity::Default), deployment(name, app), service(name)};
+    YamlValue workload = deployment(name, app);
+    if (hasImageLogin(castle, name)) {
+        workload = *withYamlValue(workload,
+            {u"spec"_s, u"template"_s, u"spec"_s, u"imagePullSecrets"_s},
+            YamlValue::sequence({map({{u"name"_s, imageLoginName(name)}})}));
+    }
+    QList<YamlValue> objects {namespaceObject(name, PodSecurity::Default), workload, service(name)};
     if (!app.host.isEmpty()) {
         objects.append(ingress(castle.components, name, app.host));
     }

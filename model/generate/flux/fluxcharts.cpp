@@ -3,10 +3,8 @@
 #include "model/generate/flux/fluxcharts.h"
 
 #include "model/castle/secretreferences.h"
+#include "model/generate/flux/imagelogins.h"
 #include "model/yaml/yamlpath.h"
-
-#include <QJsonDocument>
-#include <QJsonObject>
 
 #include <algorithm>
 
@@ -85,24 +83,18 @@ QString chartLoginFile(const Castle &castle, const QString &key)
 // Source: source-controller 1.9, docs/spec/v1, “Secret reference” of both kinds of repository.
 YamlValue chartLoginSecret(const Castle &castle, const QString &key, const Secret &login)
 {
+    const QString name = key + u"-login"_s;
+    if (const Chart chart = chartOf(castle, key); chart.isOci()) {
+        return registrySecret(name, namespaceOfChart(castle, key), serverOf(chart.url), login);
+    }
     const auto encoded
         = [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toBase64()); };
     const QByteArray pair = login.reveal().toByteArray();
-    YamlValue secret
-        = kubernetesObject(u"v1"_s, u"Secret"_s, key + u"-login"_s, namespaceOfChart(castle, key));
-    if (const Chart chart = chartOf(castle, key); chart.isOci()) {
-        const QJsonObject servers {{serverOf(chart.url), QJsonObject {{u"auth"_s, encoded(pair)}}}};
-        const QJsonDocument config(QJsonObject {{u"auths"_s, servers}});
-        secret.insert(u"type"_s, u"kubernetes.io/dockerconfigjson"_s);
-        secret.insert(u"data"_s,
-            YamlValue::mapping(
-                {{u".dockerconfigjson"_s, encoded(config.toJson(QJsonDocument::Compact))}}));
-    } else {
-        const qsizetype colon = pair.indexOf(':');
-        secret.insert(u"data"_s,
-            YamlValue::mapping({{u"username"_s, encoded(pair.left(colon))},
-                {u"password"_s, encoded(pair.mid(colon + 1))}}));
-    }
+    const qsizetype colon = pair.indexOf(':');
+    YamlValue secret = kubernetesObject(u"v1"_s, u"Secret"_s, name, namespaceOfChart(castle, key));
+    secret.insert(u"data"_s,
+        YamlValue::mapping({{u"username"_s, encoded(pair.left(colon))},
+            {u"password"_s, encoded(pair.mid(colon + 1))}}));
     return secret;
 }
 

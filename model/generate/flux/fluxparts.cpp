@@ -89,7 +89,11 @@ FluxPart appPart(const Castle &castle, const QString &app, const QList<FluxPart>
         = partIn(u"apps/%1/%2"_s.arg(castle.name, app), u"app-"_s + app, appObjects(castle, app));
     part.timeout = u"10m"_s;
     if (!castle.apps.value(app).host.isEmpty()) {
-        part.after = readyWith(u"traefik"_s, parts) + readyWith(u"certManager"_s, parts);
+        part.after = readyWith(u"traefik"_s, parts);
+        // Not the issuer: it needs Let's Encrypt, and a saved certificate does not.
+        if (castle.components.certManager) {
+            part.after.append(u"infra-cert-manager"_s);
+        }
     }
     if (!castle.apps.value(app).volumes.isEmpty()) {
         part.after += readyWith(u"longhorn"_s, parts);

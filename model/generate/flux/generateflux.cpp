@@ -6,6 +6,7 @@
 #include "model/generate/flux/fluxapps.h"
 #include "model/generate/flux/fluxcharts.h"
 #include "model/generate/flux/fluxmanifest.h"
+#include "model/generate/flux/imagelogins.h"
 #include "model/generate/flux/imageupdates.h"
 #include "model/generate/flux/renovate.h"
 #include "model/generate/proxy.h"
@@ -92,6 +93,12 @@ void addFolder(Tree &tree, const Castle &castle, const FluxPart &part, const Flu
     if (!secret.isEmpty()) {
         tree.add(appSecretFile(castle, name), secret);
         resources.append(appSecretFile(castle, name).section(u'/', -1));
+    }
+    for (const QString &file : imageLoginFiles(castle, name).keys()) {
+        if (const QByteArray login = options.imageLogins.value(file); !login.isEmpty()) {
+            tree.add(file, login);
+            resources.append(file.section(u'/', -1));
+        }
     }
     const QString chart = part.name.startsWith(u"chart-") ? part.chart.name : QString();
     if (const QByteArray login = options.chartLogins.value(chart); !login.isEmpty()) {

@@ -18,6 +18,7 @@ struct FluxOptions
     /// The SOPS file of each application with secrets. Only a deploy has them.
     QMap<QString, QByteArray> appSecrets {};
     QMap<QString, QByteArray> chartLogins {}; ///< the same for charts with a login
+    QMap<QString, QByteArray> imageLogins {}; ///< the same for private images, by path
 };
 
 /// Whether the castle's workloads come from Git.

@@ -3,6 +3,8 @@
 #include "model/generate/flux/imageupdates.h"
 
 #include "model/generate/flux/fluxobjects.h"
+#include "model/generate/flux/imagelogins.h"
+#include "model/versions/catalogue.h"
 
 #include <QRegularExpression>
 
@@ -91,12 +93,24 @@ QString imageName(const QString &image)
     return image.first(versionStart(image));
 }
 
+QString registryOf(const QString &image)
+{
+    const QString first = image.section(u'/', 0, 0);
+    const bool isServer = image.contains(u'/')
+        && (first.contains(u'.') || first.contains(u':') || first == u"localhost");
+    return isServer ? first : u"docker.io"_s;
+}
+
+QString webServerImage(const QString &version)
+{
+    return u"docker.io/nginxinc/nginx-unprivileged:%1-alpine"_s.arg(version);
+}
+
 QString firstImage(const App &app)
 {
     const bool hasVersion = versionStart(app.image) < app.image.size();
-    return app.follow.isEmpty() || hasVersion
-        ? app.image
-        : u"docker.io/nginxinc/nginx-unprivileged:1.29-alpine"_s;
+    return app.follow.isEmpty() || hasVersion ? app.image
+                                              : webServerImage(catalogue(Product::Nginx).assumed);
 }
 
 QByteArray withImageMarker(QByteArray manifest, const QString &name, const QString &image)
@@ -114,10 +128,13 @@ QList<YamlValue> imageUpdateObjects(const Castle &castle)
     }
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
         if (!app.follow.isEmpty()) {
-            objects.append(imageObject(u"ImageRepository"_s,
-                name,
-                YamlValue::mapping(
-                    {{u"image"_s, imageName(app.image)}, {u"interval"_s, u"5m"_s}})));
+            YamlValue spec = YamlValue::mapping(
+                {{u"image"_s, imageName(app.image)}, {u"interval"_s, u"5m"_s}});
+            if (hasImageLogin(castle, name)) {
+                spec.insert(
+                    u"secretRef"_s, YamlValue::mapping({{u"name"_s, imageLoginName(name)}}));
+            }
+            objects.append(imageObject(u"ImageRepository"_s, name, spec));
             objects.append(policy(name, app));
         }
     }

@@ -17,6 +17,12 @@ namespace castello {
 /// An image without its version: `ghcr.io/tazlab/blog`.
 [[nodiscard]] QString imageName(const QString &image);
 
+/// The registry of an image; `docker.io` if it names none.
+[[nodiscard]] QString registryOf(const QString &image);
+
+/// nginx without root privileges, in this version.
+[[nodiscard]] QString webServerImage(const QString &version);
+
 /// What runs at first: the image of the castle, or a web server that is empty where that names no
 /// version, because there may be none yet.
 [[nodiscard]] QString firstImage(const App &app);

@@ -116,6 +116,14 @@ YamlValue traefikValues(const Castle &castle)
                 port.inner);
         }
     }
+    // It limits a whole request with its body. The default of 60 seconds ends large uploads.
+    for (const IngressPort &port : kIngressPorts) {
+        values = *withYamlValue(values,
+            u"ports.%1.transport.respondingTimeouts.readTimeout"_s
+                .arg(QLatin1StringView(port.entryPoint))
+                .split(u'.'),
+            u"30m"_s);
+    }
     // Without certificates HTTPS is a warning in the browser, which remembers a permanent redirect.
     // A tunnel ends TLS itself, and would follow the redirect in a loop.
     if (const auto &certificates = castle.components.certManager; certificates && !isBehindTunnel) {

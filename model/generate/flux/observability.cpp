@@ -3,6 +3,7 @@
 #include "model/generate/flux/observability.h"
 
 #include "model/generate/flux/fluxcharts.h"
+#include "model/generate/flux/imageupdates.h"
 #include "model/generate/flux/ingresscomponents.h"
 #include "model/yaml/yamlpath.h"
 
@@ -103,7 +104,11 @@ FluxComponent monitoringComponent(const Castle &castle)
 YamlValue eventSources(const Castle &castle)
 {
     YamlValue sources = YamlValue::sequence();
-    for (const QString &kind : {u"GitRepository"_s, u"Kustomization"_s}) {
+    QStringList kinds {u"GitRepository"_s, u"Kustomization"_s};
+    if (followsImages(castle)) {
+        kinds << u"ImageRepository"_s << u"ImagePolicy"_s << u"ImageUpdateAutomation"_s;
+    }
+    for (const QString &kind : std::as_const(kinds)) {
         sources.append(YamlValue::mapping({{u"kind"_s, kind}, {u"name"_s, u"*"_s}}));
     }
     QStringList spaces = componentNamespaces(castle);

@@ -8,8 +8,9 @@
 namespace castello {
 
 /// What the repositories of applications that follow a branch need so that each push makes an image
-/// which Flux finds: a workflow for GitHub Actions, and a Containerfile for a Hugo site to begin
-/// with. A folder each, named like the application. None where no application follows a branch.
+/// which Flux finds: a workflow for GitHub Actions, and a Containerfile and an nginx
+/// configuration for a Hugo site. A folder each, named like the application. None where no
+/// application follows a branch.
 [[nodiscard]] QList<GeneratedFile> generateSites(const Castle &castle);
 
 } // namespace castello

@@ -393,6 +393,10 @@ private:
                     + Text::tr("%n pod(s)", nullptr, app.replicas),
                 !app.volumes.isEmpty());
             item.kindName = Text::tr("Application");
+            if (const QString caption = m_input.live.snapshot().captions.value(item.path);
+                !caption.isEmpty()) {
+                item.lines.prepend(std::exchange(item.detail, caption));
+            }
             addRoute(item, app.host);
             for (const auto &[claim, volume] : app.volumes.asKeyValueRange()) {
                 addVolume(item, volume.size, volume.mountPath).path

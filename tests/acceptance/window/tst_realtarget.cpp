@@ -231,7 +231,7 @@ private Q_SLOTS:
         m_user->press(u"formAccept"_s);
         expect(u"secrets"_s, u"Ready"_s);
         fix(u"file.save"_s);
-        m_user->waitForText(u"setupProgress"_s, u"7 of 7 ready"_s);
+        m_user->waitForText(u"setupProgress"_s, u"8 of 8 ready"_s);
     }
 
     void deploys()

@@ -21,6 +21,7 @@ const QStringList kScriptsOnly {
     u"lab status"_s, // these control the simulator from tests and other programs
     u"lab stop"_s,
     u"lab aws"_s,
+    u"lab push"_s,
     u"lab exec"_s,
     u"lab add-vm"_s,
     u"lab clone-vm"_s,

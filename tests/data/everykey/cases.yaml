@@ -155,6 +155,7 @@ keys:
   apps.blog.port: {to: 80, gives: step}
   apps.blog.replicas: {to: 2, gives: step, with: {apps.blog.volumes: null}}
   apps.blog.follow: {to: main, gives: step}
+  apps.blog.credentials: {to: registry-blog, gives: step, with: {secrets.cluster: age1qglrhuy9luggpjvygmf3kk9fnlr87yawae94rn32mhykptu74vhsjcgw2m}}
   apps.blog.healthPath: {to: /healthz, gives: step}
   apps.blog.env: {to: {TZ: Europe/Rome}, gives: step}
   apps.blog.secrets: {to: {PASSWORD: env-blog}, gives: step, with: {secrets.cluster: age1qglrhuy9luggpjvygmf3kk9fnlr87yawae94rn32mhykptu74vhsjcgw2m}}

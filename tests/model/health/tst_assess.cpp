@@ -222,6 +222,19 @@ private Q_SLOTS:
             u"deployment/web/shop, statefulset/db/shop");
     }
 
+    void namesThePortOfAnApplicationThatDoesNotAnswer()
+    {
+        ObservedCastle seen = atNoon();
+        seen.castle.apps[u"shop"_s].image = u"shop:1"_s;
+        seen.objects[Watched::Pods][u"shop/shop-5d8f-x"_s] = objectOf(podOf(
+            "{conditions: [{type: Ready, status: 'False', lastTransitionTime: "
+            "'2027-01-05T11:00:00Z'}], containerStatuses: [{name: shop, state: {running: {}}}]}")
+                .replace("namespace: web", "namespace: shop"));
+        const QString text = explanationOf(worstOf(seen)).join(u'\n');
+        CASTELLO_SAYS(text, u"do not answer on port 8080");
+        CASTELLO_SAYS(text, u"apps.shop.port");
+    }
+
     void missesAStatefulPodThatCannotEnd()
     {
         ObservedCastle seen = atNoon();

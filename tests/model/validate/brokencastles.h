@@ -160,11 +160,11 @@ inline QList<BrokenCastle> brokenCastles()
     const QString certificates = blog + u"components.certManager = {email: anna@tazlab.net}\n"_s;
     row("a wildcard by HTTP",
         u"certificate-challenge"_s,
-        certificates + u"components.gatewayApi = {hosts: ['*.example.org']}"_s,
+        certificates + u"components.gatewayApi = {hosts: ['*.tazlab.net']}"_s,
         u"components.gatewayApi.hosts.0"_s);
     row("a page that browsers warn of",
         u"certificate-staging"_s,
-        certificates + u"apps = {blog: {image: 'blog:1', host: example.org}}"_s,
+        certificates + u"apps = {blog: {image: 'blog:1', host: tazlab.net}}"_s,
         u"components.certManager.issuer"_s);
     row("cert-manager without v",
         u"version-form"_s,

@@ -58,6 +58,31 @@ void addBrokenWorkloads(const auto &row)
         u"certificate-email"_s,
         u"components.certManager = {email: you@example.com}"_s,
         u"components.certManager.email"_s);
+    for (const char *address : {"you@example.org", "you@example.net", "me@home.lan"}) {
+        row(address,
+            u"certificate-email"_s,
+            u"components.certManager = {email: %1}"_s.arg(QLatin1StringView(address)),
+            u"components.certManager.email"_s);
+    }
+    for (const char *host : {"blog.home.lan", "blog.example.org"}) {
+        row(host,
+            u"certificate-host"_s,
+            u"components.metallb = {pool: 192.168.1.240-192.168.1.250}\ncomponents.traefik = {}\ncomponents.certManager = {issuer: production, email: me@tazlab.net}\napps = {blog: {image: 'blog:1', host: %1}}"_s
+                .arg(QLatin1StringView(host)),
+            u"apps.blog.host"_s);
+    }
+    row("nginx on the default port",
+        u"app-port"_s,
+        u"apps = {web: {image: 'nginx:1.29'}}"_s,
+        u"apps.web.port"_s);
+    row("another secret as a registry login",
+        u"app-login"_s,
+        u"apps = {blog: {image: 'blog:1', credentials: proxmox}}"_s,
+        u"apps.blog.credentials"_s);
+    row("a registry login without a SOPS key",
+        u"app-login"_s,
+        u"apps = {blog: {image: 'blog:1', credentials: registry-blog}}"_s,
+        u"apps.blog.credentials"_s);
     row("no e-mail address",
         u"certificate-email"_s,
         u"components.certManager = {email: me}"_s,

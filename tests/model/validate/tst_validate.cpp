@@ -56,6 +56,7 @@ private Q_SLOTS:
     void finds_data();
     void finds();
     void everyRuleIsListedAndTested();
+    void exampleAddressesAreHintsOnlyInSamples();
     void sparesTheAddressesOfOthers_data();
     void sparesTheAddressesOfOthers();
     void theOnlyNameServerIsNotInThePool();
@@ -177,6 +178,14 @@ void TestValidate::finds()
             qPrintable(finding.summary));
     }
     QVERIFY2(isAtPlace, qPrintable(describe(findings)));
+}
+
+void TestValidate::exampleAddressesAreHintsOnlyInSamples()
+{
+    Castle castle = sampleWith(u"components.certManager = {email: you@example.org}"_s);
+    QCOMPARE(validate(castle).value(0).severity, Severity::Hint);
+    castle.id = QUuid(u"0b5c0f7e-54f3-4d1a-9c55-1f1e6f1b2a01"_s);
+    QCOMPARE(validate(castle).value(0).severity, Severity::Warning);
 }
 
 void TestValidate::everyRuleIsListedAndTested()

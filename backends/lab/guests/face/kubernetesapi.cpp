@@ -103,7 +103,7 @@ HttpResponse ResourceCall::answer(const QString &group, QStringList path)
     }
     const QString resource = path.takeFirst();
     const auto kind = m_objects.findKind(group, resource);
-    if (kind && path.size() <= 1) {
+    if (kind && (path.size() <= 1 || path.sliced(1) == QStringList {u"status"_s})) {
         return answerForObjects(m_request, m_objects, *kind, namespaceName, path.value(0), m_now);
     }
     if (m_query.hasQueryItem(u"labelSelector"_s)) {

@@ -44,10 +44,20 @@ QJsonObject secretOf(const ObjectKey &key, const QJsonObject &annotations, const
         {u"data"_s, data}};
 }
 
-void registerAccounts(ObjectStore &objects, Scheduler::Time now)
+void registerAccounts(ObjectStore &objects, Scheduler::Time now, const Mishaps &mishaps)
 {
     for (const QJsonObject &issuer : objects.list(kApi, u"ClusterIssuer"_s)) {
         if (isTrue(issuer)) {
+            continue;
+        }
+        if (mishaps.hits(Mishap::AcmeAway)) {
+            objects.setStatus(keyOf(issuer),
+                withCondition(issuer["status"_L1].toObject(),
+                    {u"Ready"_s,
+                        u"False"_s,
+                        u"ErrRegisterACMEAccount"_s,
+                        u"Failed to register ACME account: dial tcp: i/o timeout"_s},
+                    now));
             continue;
         }
         const QJsonObject acme = issuer["spec"_L1]["acme"_L1].toObject();
@@ -109,6 +119,37 @@ bool canAnswerChallenges(const ObjectStore &objects, const QJsonObject &issuer)
         && !(*secret)["data"_L1][token["key"_L1].toString()].toString().isEmpty();
 }
 
+/// Keeps the Challenge of a certificate whose HTTP-01 challenge fails, and returns its state:
+/// `pending`, `invalid`, or empty if nothing is in its way.
+QString runChallenge(ObjectStore &objects,
+    const QJsonObject &certificate,
+    const QJsonObject &issuer,
+    const Mishaps &mishaps,
+    Scheduler::Time now)
+{
+    const ObjectKey key {u"acme.cert-manager.io/v1"_s,
+        u"Challenge"_s,
+        keyOf(certificate).space,
+        keyOf(certificate).name + u"-1"_s};
+    const QString host = certificate["spec"_L1]["dnsNames"_L1][0].toString();
+    const bool isPending = mishaps.hits(Mishap::NoLoopback, host);
+    if (!issuer["spec"_L1]["acme"_L1]["solvers"_L1][0]["http01"_L1].isObject()
+        || (!isPending && !mishaps.hits(Mishap::ClosedPort, host))) {
+        objects.remove(key);
+        return {};
+    }
+    if (objects.find(key) == nullptr) {
+        const QJsonObject spec {{u"type"_s, u"HTTP-01"_s}, {u"dnsName"_s, host}};
+        (void)objects.apply(objectOf(key, {{u"spec"_s, spec}}), kCertManager, true, now);
+    }
+    const QString state = isPending ? u"pending"_s : u"invalid"_s;
+    const QString reason = isPending
+        ? u"Waiting for HTTP-01 challenge propagation: failed to perform self check GET request 'http://%1/.well-known/acme-challenge/lab': context deadline exceeded"_s
+        : u"Error accepting authorization: acme: authorization error for %1: 400 urn:ietf:params:acme:error:connection: Timeout during connect (likely firewall problem)"_s;
+    objects.setStatus(key, {{u"state"_s, state}, {u"reason"_s, reason.arg(host)}});
+    return state;
+}
+
 QString joined(const QJsonValue &list)
 {
     QStringList words;
@@ -123,7 +164,8 @@ QString joined(const QJsonValue &list)
 void CertManager::settle(ObjectStore &objects,
     LetsEncrypt &authority,
     const QJsonObject &certificate,
-    Scheduler::Time now)
+    Scheduler::Time now,
+    const Mishaps &mishaps)
 {
     const ObjectKey key = keyOf(certificate);
     const QJsonObject spec = certificate["spec"_L1].toObject();
@@ -131,8 +173,9 @@ void CertManager::settle(ObjectStore &objects,
     const ObjectKey secret {u"v1"_s, u"Secret"_s, key.space, spec["secretName"_L1].toString()};
     const QJsonObject *issuer = objects.find({kApi, u"ClusterIssuer"_s, {}, issuerName});
     Order &order = m_orders[key];
-    if (order.issuer != issuerName) {
-        order = {issuerName, Delayed(kAnswer)};
+    if (const QString request = issuerName + u' ' + joined(spec["dnsNames"_L1]);
+        order.request != request) {
+        order = {request, Delayed(kAnswer)};
         objects.setStatus(key,
             withCondition({},
                 {u"Issuing"_s,
@@ -141,11 +184,26 @@ void CertManager::settle(ObjectStore &objects,
                     u"Issuing certificate as Secret does not exist"_s},
                 now));
     }
-    const QJsonObject annotations {
-        {kIssuerName, issuerName}, {u"cert-manager.io/alt-names"_s, joined(spec["dnsNames"_L1])}};
+    const QJsonObject annotations {{kIssuerName, issuerName},
+        {u"cert-manager.io/alt-names"_s, joined(spec["dnsNames"_L1])},
+        {u"cert-manager.io/certificate-name"_s, key.name},
+        {u"cert-manager.io/common-name"_s, spec["dnsNames"_L1][0]},
+        {u"cert-manager.io/ip-sans"_s, QString()},
+        {u"cert-manager.io/issuer-group"_s, u"cert-manager.io"_s},
+        {u"cert-manager.io/issuer-kind"_s, u"ClusterIssuer"_s},
+        {u"cert-manager.io/uri-sans"_s, QString()}};
     const QJsonObject *held = objects.find(secret);
-    const bool isHeld
-        = held != nullptr && (*held)["metadata"_L1]["annotations"_L1].toObject() == annotations;
+    const auto agrees = [&](const QString &name) {
+        return (*held)["metadata"_L1]["annotations"_L1][name] == annotations[name];
+    };
+    const bool isTriggered
+        = std::ranges::any_of(certificate["status"_L1]["conditions"_L1].toArray(),
+            [](const QJsonValue &it) { return it["reason"_L1] == "ManuallyTriggered"_L1; });
+    if (isTriggered) {
+        order.next = {};
+    }
+    const bool isHeld = held != nullptr && !isTriggered && agrees(kIssuerName)
+        && agrees(u"cert-manager.io/alt-names"_s);
     if (isHeld && isTrue(*objects.find(key))) {
         return;
     }
@@ -167,14 +225,23 @@ void CertManager::settle(ObjectStore &objects,
         return;
     }
     order.answered = Delayed(kAnswer);
-    const QString refusal = authority.order((*issuer)["spec"_L1]["acme"_L1]["server"_L1].toString(),
-        joined(spec["dnsNames"_L1]).split(u','),
-        now);
-    if (refusal.isEmpty()) {
+    const QString server = (*issuer)["spec"_L1]["acme"_L1]["server"_L1].toString();
+    const QString challenge
+        = runChallenge(objects, certificate, QJsonObject(*issuer), mishaps, now);
+    if (challenge == u"pending") {
+        return;
+    }
+    const QString refusal = challenge.isEmpty()
+        ? authority.order(server, joined(spec["dnsNames"_L1]).split(u','), now)
+        : QString();
+    if (refusal.isEmpty() && challenge.isEmpty()) {
         const QJsonObject pair {
             {u"tls.crt"_s, QString::fromLatin1(QByteArray("(rehearsal)").toBase64())},
             {u"tls.key"_s, keyText(key.space + key.name, now)}};
         (void)objects.apply(secretOf(secret, annotations, pair), kCertManager, true, now);
+        if (isTriggered) {
+            objects.setStatus(key, {});
+        }
         return;
     }
     order.next = now + kIssueRetry;
@@ -190,8 +257,9 @@ void CertManager::settle(ObjectStore &objects,
                 u"False"_s,
                 u"Failed"_s,
                 u"The certificate request has failed to complete and will be retried: Failed to "
-                "wait for order resource \"%1-1\" to become ready: order is in \"errored\" state: "
-                "Failed to create Order: %2"_s.arg(key.name, refusal)},
+                "wait for order resource \"%1-1\" to become ready: order is in %2"_s.arg(key.name,
+                    challenge.isEmpty() ? u"\"errored\" state: Failed to create Order: "_s + refusal
+                                        : u"\"invalid\" state: "_s)},
             now));
 }
 
@@ -210,12 +278,12 @@ void CertManager::tick(
     if (!objects.findKind(kApi, u"certificates"_s)) {
         return;
     }
-    registerAccounts(objects, now);
+    registerAccounts(objects, now, mishaps);
     followIngresses(objects, now);
     for (const QJsonObject &certificate : objects.list(kApi, u"Certificate"_s)) {
         const ObjectKey key = keyOf(certificate);
         if (!mishaps.hits(Mishap::ExpiredCertificate, key.space + u'/' + key.name)) {
-            settle(objects, authority, certificate, now);
+            settle(objects, authority, certificate, now, mishaps);
         } else if (isTrue(certificate)) {
             objects.setStatus(key,
                 withCondition({{u"notAfter"_s, timeText(now)}},

@@ -11,7 +11,7 @@ namespace castello::lab {
 
 /// What cert-manager does once its chart is there: it registers accounts, makes a Certificate for
 /// each Ingress that asks for one, and orders it. A Secret that is there and of the right issuer is
-/// taken as it is. Not played: challenges, and renewal.
+/// taken as it is. A Challenge exists only while one fails. Not played: scheduled renewal.
 /// Source: cert-manager 1.21, its conditions, their reasons and its annotations.
 class CertManager
 {
@@ -25,14 +25,15 @@ public:
 private:
     struct Order
     {
-        QString issuer;
+        QString request; ///< the issuer and the names
         Delayed answered;
         Scheduler::Time next {}; ///< when it is tried again after it was refused
     };
     void settle(ObjectStore &objects,
         LetsEncrypt &authority,
         const QJsonObject &certificate,
-        Scheduler::Time now);
+        Scheduler::Time now,
+        const Mishaps &mishaps);
 
     QMap<ObjectKey, Order> m_orders;
 };

@@ -63,6 +63,7 @@ const QMap<QString, Chart> &charts()
             {40s,
                 {{certificates, u"Certificate"_s, u"certificates"_s},
                     {certificates, u"ClusterIssuer"_s, u"clusterissuers"_s, false},
+                    {u"acme.cert-manager.io/v1"_s, u"Challenge"_s, u"challenges"_s},
                     {certificates, u"Issuer"_s, u"issuers"_s}}}},
     };
     return known;

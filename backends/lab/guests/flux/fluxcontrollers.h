@@ -12,7 +12,7 @@
 namespace castello::lab {
 
 /// A Flux that reads the repository and brings about what stands there, as far as its Deployments
-/// run. Not played: patches and substitution, notifications, image automation, and the
+/// run. Not played: patches and substitution, notifications, and the
 /// correction of drift.
 class FluxControllers
 {

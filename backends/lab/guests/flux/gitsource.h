@@ -27,6 +27,12 @@ public:
     [[nodiscard]] virtual QMap<QString, QByteArray> files(
         const QString &url, const QString &commit) const
         = 0;
+    /// Commits these files on top of the branch, as Flux. Returns whether that worked.
+    [[nodiscard]] virtual bool commit(const QString &url,
+        const QString &branch,
+        const QMap<QString, QByteArray> &changed,
+        qint64 secondsSinceEpoch) const
+        = 0;
 };
 
 } // namespace castello::lab

@@ -257,7 +257,7 @@ QJsonObject ObjectStore::keep(const ObjectKey &key, Stored stored)
 {
     const QJsonObject before = m_objects.value(key).json;
     QJsonObject meta = stored.json["metadata"_L1].toObject();
-    const bool isOther = before["spec"_L1] != stored.json["spec"_L1];
+    const bool isOther = before["spec"_L1] != stored.json.value("spec"_L1);
     const qint64 generation = before["metadata"_L1]["generation"_L1].toInteger(0);
     meta["generation"_L1] = isOther || generation == 0 ? generation + 1 : generation;
     meta["resourceVersion"_L1] = QString::number(++m_resourceVersion);

@@ -60,7 +60,14 @@ private Q_SLOTS:
         m_castle.components.certManager->issuer = AcmeIssuer::Production;
         QCOMPARE(release(u"traefik", path), u"true");
         m_castle.components.certManager.reset();
-        QCOMPARE(release(u"traefik", u"values.ports"_s), u"-");
+        QCOMPARE(release(u"traefik", u"values.ports.web.http"_s), u"-");
+    }
+
+    void allowsLongUploads()
+    {
+        QCOMPARE(release(u"traefik",
+                     u"values.ports.websecure.transport.respondingTimeouts.readTimeout"_s),
+            u"30m");
     }
 
     void servesTraefiksDashboardOnlyWhenAsked()

@@ -289,7 +289,7 @@ void TestGenerateFlux::appsWaitForTheirWayInOnly()
 {
     const QList<GeneratedFile> files = filesOf(fullCastle());
     QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"app-blog")),
-        (QStringList {u"infra-traefik"_s, u"infra-cert-manager-config"_s}));
+        (QStringList {u"infra-traefik"_s, u"infra-cert-manager"_s}));
     QCOMPARE(dependenciesOf(objectOf(files, u"Kustomization", u"app-cache")), QStringList());
 }
 
@@ -437,7 +437,7 @@ void TestGenerateFlux::siteRepositoriesMakeSuchImages()
     QVERIFY(generateSites(fullCastle()).isEmpty());
     const Castle castle = ciliumCastle();
     const QList<GeneratedFile> files = generateSites(castle);
-    QCOMPARE(files.size(), 2);
+    QCOMPARE(files.size(), 3);
     QCOMPARE(test::goldenDifferences(u"generate/cilium/sites"_s, files).join(u'\n'), QString());
     // What the workflow tags is what the policy finds.
     const YamlValue policy = objectOf(filesOf(castle), u"ImagePolicy", u"blog");

@@ -7,7 +7,7 @@ metadata:
 spec:
   dependsOn:
     - name: infra-traefik
-    - name: infra-cert-manager-config
+    - name: infra-cert-manager
   interval: 1h
   retryInterval: 1m
   timeout: 10m

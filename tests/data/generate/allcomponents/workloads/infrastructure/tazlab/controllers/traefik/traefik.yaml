@@ -55,12 +55,19 @@ spec:
         metallb.io/loadBalancerIPs: "192.168.1.240"
     ports:
       web:
+        transport:
+          respondingTimeouts:
+            readTimeout: 30m
         http:
           redirections:
             entryPoint:
               to: websecure
               scheme: https
               permanent: false
+      websecure:
+        transport:
+          respondingTimeouts:
+            readTimeout: 30m
     providers:
       kubernetesGateway:
         enabled: true

@@ -55,9 +55,16 @@ spec:
         lbipam.cilium.io/ips: "192.168.1.240"
     ports:
       web:
+        transport:
+          respondingTimeouts:
+            readTimeout: 30m
         http:
           redirections:
             entryPoint:
               to: websecure
               scheme: https
               permanent: true
+      websecure:
+        transport:
+          respondingTimeouts:
+            readTimeout: 30m

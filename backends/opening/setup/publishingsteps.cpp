@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+#include "backends/opening/setup/publishingsteps.h"
+
+#include "model/base/text.h"
+#include "model/generate/flux/imageupdates.h"
+
+namespace castello {
+
+using namespace Qt::StringLiterals;
+
+SetupCheck publishingSteps(const Castle &castle)
+{
+    SetupCheck check {SetupTopic::Publishing};
+    const auto add = [&check](const QString &label, const QString &text) {
+        check.rows << SetupRow {label, SetupState::Warning, text};
+    };
+    const Traefik traefik = castle.components.traefik.value_or(Traefik());
+    bool hasHost = false;
+    for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
+        if (app.follow.isEmpty()) {
+            continue;
+        }
+        check.rows << SetupRow {Text::tr("Site files"),
+            SetupState::Warning,
+            Text::tr("Add the Containerfile, nginx.conf and the workflow to the repository of %1, "
+                     "and push to %2.")
+                .arg(name, app.follow),
+            {SetupFix::WriteSiteFiles},
+            name};
+        if (app.credentials.isEmpty()) {
+            add(Text::tr("Image"),
+                Text::tr("After the first push, make %1 public, or give the application a registry "
+                         "login.")
+                    .arg(imageName(app.image)));
+        }
+        if (!app.host.isEmpty()) {
+            hasHost = true;
+            add(Text::tr("DNS record"),
+                (traefik.isBehindTunnel ? Text::tr("Point %1 at your tunnel.")
+                        : castle.replica
+                        ? Text::tr("Point %1 at the load balancer or its Elastic IP.")
+                        : Text::tr("Point %1 at your router's public address."))
+                    .arg(app.host));
+        }
+    }
+    if (hasHost && !traefik.isBehindTunnel && !castle.replica) {
+        add(Text::tr("Router"),
+            Text::tr("Forward ports 80 and 443 to %1.")
+                .arg(traefik.address ? traefik.address->toString() : u"Traefik"_s));
+    }
+    add(Text::tr("Deploy key"),
+        Text::tr("Give it write access, so that Flux can commit each new version."));
+    return check;
+}
+
+} // namespace castello
