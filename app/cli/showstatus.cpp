@@ -159,8 +159,8 @@ QJsonArray showPublishing(const Console &console, const QList<Publishing> &publi
 {
     QJsonArray shown;
     for (const Publishing &it : publishing) {
-        console.print(u"  %1 %2"_s.arg(Text::tr("Image: %1").arg(it.app), -33)
-                .arg(publishingCaption(it.health)));
+        console.print(
+            u"  %1 %2"_s.arg(Text::tr("Image: %1").arg(it.app), -33).arg(it.health.caption));
         if (const Diagnosis &diagnosis = it.health.diagnosis; !diagnosis.cause.isEmpty()) {
             console.print(u"    "_s + diagnosis.remedy.after(diagnosis.cause));
         }

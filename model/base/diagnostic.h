@@ -31,6 +31,7 @@ struct Diagnostic
     QString summary; ///< translated, one sentence
     QString detail; ///< translated; why, and what to do
     std::optional<DocumentChange> fix; ///< would settle it; its name says what it does
+    bool isPlaceholder = false; ///< about an example value, which only matters in a real deploy
     friend bool operator==(const Diagnostic &, const Diagnostic &) = default;
 };
 

@@ -96,8 +96,9 @@ QString kindText(const HealthItem &item)
                                    : Text::tr("Backup target", "health");
     case HealthKind::Certificate:
         return Text::tr("Certificate", "health");
-    case HealthKind::Workload:
     case HealthKind::Flux:
+        return item.type.isEmpty() ? Text::tr("Image updates", "health") : item.type;
+    case HealthKind::Workload:
         break;
     }
     return item.type;

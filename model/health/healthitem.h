@@ -48,6 +48,7 @@ struct HealthItem
     bool isBeingChecked = false; ///< healthy only if it was so before
     QStringList downMachines {}; ///< the names of the failed machines that explain its state
     QDateTime lastBackup {}; ///< of a volume; invalid = it has none
+    QString caption {}; ///< translated, for the canvas: “Runs 1a2b3c4, the newest”
 
     /// `deployment/blog/blog`; no other item has it.
     [[nodiscard]] QString id() const;

@@ -10,14 +10,13 @@
 #include <QJsonArray>
 #include <QRegularExpression>
 
+#include <array>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-const QString kPublishingType = u"ImagePolicy"_s;
-const QString kCaptionEnd = u" · "_s;
 
 /// During a rollout, an image other than the newest one if any ready pod still has it.
 QString runningImage(const ObservedCastle &seen, const QString &app, const QString &newest)
@@ -103,8 +102,14 @@ HealthItem publishingHealth(
     const ObjectCondition scan = readyOf(0);
     const ObjectCondition choice = readyOf(1);
     const ObjectCondition push = readyOf(2);
-    HealthItem item {
-        HealthKind::Flux, u"flux-system/"_s + it.app, kPublishingType, {appPath(it.app)}};
+    const auto messageOf = [&](int link) {
+        constexpr std::array kKinds {
+            "ImageRepository"_L1, "ImagePolicy"_L1, "ImageUpdateAutomation"_L1};
+        return u"%1 %2: %3"_s.arg(kKinds.at(link),
+            chain.at(link)[u"metadata"][u"name"].toString(),
+            readyOf(link).message);
+    };
+    HealthItem item {HealthKind::Flux, it.app, {}, {appPath(it.app)}};
     if (std::ranges::any_of(chain, isSuspended)) {
         item.set(HealthState::Suspended,
             u"Suspended"_s,
@@ -114,26 +119,27 @@ HealthItem publishingHealth(
     } else if (scan.isFalse()) {
         item.set(HealthState::Degraded,
             scan.reason,
-            scan.message,
+            messageOf(0),
             scanDiagnosis(it.app, app, scan.message));
     } else if (choice.isFalse() && choice.reason != u"DependencyNotReady") {
         item.set(HealthState::Degraded,
             u"NoMatchingTag"_s,
-            choice.message,
+            messageOf(1),
             {Text::tr("No tag of %1 has the form %2-COMMIT-SECONDS.")
                     .arg(imageName(app.image), app.follow),
                 Text::tr("Push to the branch %1 with the workflow that Castello generates, or "
                          "correct apps.%2.follow.")
                     .arg(app.follow, it.app)});
     } else if (push.isFalse()) {
-        item.set(HealthState::Degraded, push.reason, push.message, pushDiagnosis(push.message));
+        item.set(HealthState::Degraded, push.reason, messageOf(2), pushDiagnosis(push.message));
     } else if (!it.newest.isEmpty() && it.newest != it.running) {
         item.set(HealthState::Progressing, u"Updating"_s, {});
     }
     if (item.needsAttention()) {
         item.consequence = Text::tr("New versions of %1 are not published.").arg(it.app);
     }
-    item.words = item.words.isEmpty() ? captionOf(it) : captionOf(it) + kCaptionEnd + item.words;
+    item.caption = captionOf(it);
+    item.words = item.words.isEmpty() ? item.caption : item.caption + u" · "_s + item.words;
     return item;
 }
 
@@ -161,11 +167,6 @@ QList<Publishing> publishingOf(const ObservedCastle &seen)
         all.append(it);
     }
     return all;
-}
-
-QString publishingCaption(const HealthItem &item)
-{
-    return item.type == kPublishingType ? item.words.section(kCaptionEnd, 0, 0) : QString();
 }
 
 } // namespace castello

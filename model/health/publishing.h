@@ -23,7 +23,4 @@ struct Publishing
 /// three kinds of image objects.
 [[nodiscard]] QList<Publishing> publishingOf(const ObservedCastle &seen);
 
-/// The short text of a Publishing's health item: “Runs 1a2b3c4, the newest”. Empty for other items.
-[[nodiscard]] QString publishingCaption(const HealthItem &item);
-
 } // namespace castello

@@ -75,7 +75,7 @@ void checkImageLogin(const Castle &castle, const QString &name, Findings &findin
 {
     const QString entry = castle.apps.value(name).credentials;
     const QStringList path {u"apps"_s, name, u"credentials"_s};
-    if (!entry.isEmpty() && (!entry.startsWith(kRegistryEntryPrefix) || !isDnsLabel(entry))) {
+    if (!entry.isEmpty() && !isRegistryEntry(entry)) {
         findings.error("app-login",
             path,
             Text::tr("This is not a registry login; name a key store entry that starts with "

@@ -87,7 +87,7 @@ void checkChartLogin(const Castle &castle, const QString &key, Findings &finding
 {
     const QString entry = castle.charts.value(key).credentials;
     const QStringList path {u"charts"_s, key, u"credentials"_s};
-    if (!entry.isEmpty() && (!entry.startsWith(kRegistryEntryPrefix) || !isDnsLabel(entry))) {
+    if (!entry.isEmpty() && !isRegistryEntry(entry)) {
         findings.error("chart-source",
             path,
             Text::tr("This must name a key store entry that starts with “registry”, such as "
@@ -144,6 +144,11 @@ void checkChartSecrets(const QString &key, const HelmChart &chart, Findings &fin
 }
 
 } // namespace
+
+bool isRegistryEntry(const QString &name)
+{
+    return name.startsWith(kRegistryEntryPrefix) && isDnsLabel(name);
+}
 
 void checkCharts(const Castle &castle, Findings &findings)
 {

@@ -112,6 +112,8 @@ void checkGateway(const Castle &castle, Findings &findings);
 
 // chartrules.cpp
 void checkCharts(const Castle &castle, Findings &findings);
+/// Whether a key store entry of this name may hold the login of a registry.
+[[nodiscard]] bool isRegistryEntry(const QString &name);
 void checkObservability(const Castle &castle, Findings &findings);
 
 // backuprules.cpp

@@ -146,6 +146,7 @@ void Findings::placeholder(
     const Castle &castle, const char *rule, const QStringList &path, const QString &summary)
 {
     warning(rule, path, summary);
+    m_list.last().isPlaceholder = true;
     if (!castle.id) {
         m_list.last().severity = Severity::Hint;
     }

@@ -109,10 +109,23 @@ Result<void> DocumentSession::saveAs(const QString &path)
     m_layoutProblem = written ? QString() : written.error().toString();
     m_undo.setClean();
     if (path != m_path) {
+        const qsizetype reported = diagnostics().size();
         m_path = path;
         Q_EMIT pathChanged();
+        if (diagnostics().size() != reported) {
+            Q_EMIT documentChanged();
+        }
     }
     return {};
+}
+
+QList<Diagnostic> DocumentSession::diagnostics() const
+{
+    QList<Diagnostic> findings = m_document.diagnostics();
+    if (m_path.isEmpty()) {
+        findings.removeIf([](const Diagnostic &finding) { return finding.isPlaceholder; });
+    }
+    return findings;
 }
 
 void DocumentSession::overwriteOnSave()

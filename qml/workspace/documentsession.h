@@ -46,7 +46,9 @@ public:
 
     [[nodiscard]] const CastleDocument &document() const { return m_document; }
     [[nodiscard]] const QByteArray &text() const { return m_document.text(); }
-    [[nodiscard]] const QList<Diagnostic> &diagnostics() const { return m_document.diagnostics(); }
+    /// Those of the document. Example values are not reported until the castle is saved, because
+    /// only a saved castle can be deployed to a real target.
+    [[nodiscard]] QList<Diagnostic> diagnostics() const;
     /// Whether the text reads as a castle now; when not, castle() is the last one that did.
     [[nodiscard]] bool isReadable() const { return m_document.castle().has_value(); }
     [[nodiscard]] const Castle &castle() const { return m_castle; }

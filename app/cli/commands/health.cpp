@@ -7,7 +7,6 @@
 #include "backends/engine/health/healthwatch.h"
 #include "backends/engine/health/logreader.h"
 #include "model/base/text.h"
-#include "model/health/publishing.h"
 
 #include <QJsonArray>
 
@@ -78,7 +77,7 @@ Async<int> health(Arguments arguments, const Console *console, std::stop_token s
         items.removeIf([&](const HealthItem &item) {
             const HealthState before = states->value(item.id(), HealthState::Healthy);
             states->insert(item.id(), item.state);
-            const bool isAlwaysShown = arguments.isAll || !publishingCaption(item).isEmpty();
+            const bool isAlwaysShown = arguments.isAll || !item.caption.isEmpty();
             return before == item.state && !(isFirst && isAlwaysShown);
         });
         bool hasTroubleGone = false;

@@ -100,7 +100,7 @@ void TextPanel::showSelection()
 void TextPanel::showStatus()
 {
     const DocumentSession &session = m_workspace->session;
-    const auto &findings = session.diagnostics();
+    const QList<Diagnostic> findings = session.diagnostics();
     const auto first = std::ranges::find(findings, Severity::Error, &Diagnostic::severity);
     const bool isOutdated = !session.isReadable() && first != findings.cend();
     m_status->setText(isOutdated ? tr("The drawing shows the last readable version. Line %1: %2")

@@ -4,7 +4,6 @@
 
 #include "backends/engine/health/healthwatch.h"
 #include "model/edit/itempath.h"
-#include "model/health/publishing.h"
 #include "qml/workspace/selection.h"
 
 #include <QLocale>
@@ -341,8 +340,8 @@ void CastleMonitor::publish(const std::optional<WorldView> &world)
     QHash<QString, QString> captions;
     for (const HealthItem &item :
         m_phase == Phase::Watching ? m_health.items() : QList<HealthItem>()) {
-        if (const QString caption = publishingCaption(item); !caption.isEmpty()) {
-            captions.insert(item.items.first(), caption);
+        if (!item.caption.isEmpty()) {
+            captions.insert(item.items.first(), item.caption);
         }
     }
     m_live->publish({world, troubleStates(troubles, m_castle), int(troubles.size()), captions});

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "qml/workspace/documentsession.h"
 #include "tests/support/files.h"
+#include "tests/support/places.h"
 #include "tests/support/sample.h"
 
 #include <QFile>
@@ -75,6 +76,7 @@ class TestDocumentSession : public QObject
 private Q_SLOTS:
     void startsWithAnEmptyCastleThatReads();
     void opensWithoutWriting();
+    void reportsExampleNamesOnlyOnceSaved();
     void keepsWhatWasOpenWhenOpeningFails();
     void changesAreNamedStepsOfUndo();
     void severalEditsAreOneStepOrNone();
@@ -108,6 +110,20 @@ void TestDocumentSession::opensWithoutWriting()
     QCOMPARE(session.title(), u"tazlab"_s);
     QCOMPARE(test::contentOf(path), test::sampleCastleText());
     QCOMPARE(QDir(folder.path()).entryList(QDir::Files).size(), 1);
+}
+
+void TestDocumentSession::reportsExampleNamesOnlyOnceSaved()
+{
+    DocumentSession session;
+    session.start(test::contentOf(test::sourcePath(u"resources/samples/homelab.castle.yaml"_s)));
+    QVERIFY(!session.document().diagnostics().isEmpty());
+    QVERIFY(session.diagnostics().isEmpty());
+
+    const QTemporaryDir folder;
+    const QSignalSpy changed(&session, &DocumentSession::documentChanged);
+    QVERIFY(session.saveAs(folder.filePath(u"mine.castle.yaml"_s)).has_value());
+    QCOMPARE(session.diagnostics(), session.document().diagnostics());
+    QCOMPARE(changed.count(), 1);
 }
 
 void TestDocumentSession::keepsWhatWasOpenWhenOpeningFails()

@@ -308,10 +308,11 @@ void TestInspectorPanel::editsSeveralAtOnce()
 void TestInspectorPanel::showsAndFixesProblems()
 {
     QVERIFY(session().change({u"Set"_s, {{u"versions.kubernetes"_s, u"1.36.2"_s}}}));
-    QVERIFY(hasErrors(session().diagnostics()));
+    const QList<Diagnostic> findings = session().diagnostics();
+    QVERIFY(hasErrors(findings));
     const auto it = std::ranges::find_if(
-        session().diagnostics(), [](const Diagnostic &finding) { return finding.fix.has_value(); });
-    QVERIFY(it != session().diagnostics().cend());
+        findings, [](const Diagnostic &finding) { return finding.fix.has_value(); });
+    QVERIFY(it != findings.cend());
     const int before = session().undoStack()->count();
     auto *button = find<QPushButton>(u"fix."_s + it->rule);
     QVERIFY(button);

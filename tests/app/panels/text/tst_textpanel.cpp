@@ -153,7 +153,7 @@ void TestTextPanel::marksProblems()
     QVERIFY(m_workspace->session.change({u"Set"_s, {{u"groups.worker.systemDisk"_s, u"5GiB"_s}}}));
     const QList<CodeMark> marks = m_editor->marks(CodeView::Layer::Problems);
     QCOMPARE(marks.size(), m_workspace->session.diagnostics().size());
-    const Diagnostic &finding = m_workspace->session.diagnostics().first();
+    const Diagnostic finding = m_workspace->session.diagnostics().constFirst();
     QCOMPARE(m_editor->text().sliced(marks.first().start, 10), u"systemDisk"_s);
     QVERIFY(marks.first().toolTip.startsWith(finding.summary));
 }

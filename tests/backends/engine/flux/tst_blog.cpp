@@ -61,7 +61,7 @@ public:
         const auto found = std::ranges::find(items, id, &HealthItem::id);
         return found == items.cend() ? HealthItem {{}, u"missing"_s} : *found;
     }
-    [[nodiscard]] HealthItem publishing() { return item(u"imagepolicy/flux-system/site"_s); }
+    [[nodiscard]] HealthItem publishing() { return item(u"flux/site"_s); }
     [[nodiscard]] HealthItem certificate() { return item(u"certificate/site/site-tls"_s); }
     [[nodiscard]] bool isAtRest() { return plan(Plan::Purpose::Deploy)->value().plan.isEmpty(); }
     [[nodiscard]] QByteArray filesInGit()
@@ -90,10 +90,10 @@ private Q_SLOTS:
     void aNewImageReachesTheBlogAndThePlanStaysEmpty()
     {
         BlogStage stage;
-        QCOMPARE(publishingCaption(stage.publishing()), u"Placeholder runs, no image found"_s);
+        QCOMPARE(stage.publishing().caption, u"Placeholder runs, no image found"_s);
         stage.push(kSecond);
         stage.push(kFirst);
-        QCOMPARE(publishingCaption(stage.publishing()), u"Runs 5d6e7f8, the newest"_s);
+        QCOMPARE(stage.publishing().caption, u"Runs 5d6e7f8, the newest"_s);
         QCOMPARE(stage.publishing().state, HealthState::Healthy);
         const PlannedWorld planned = stage.plan(Plan::Purpose::Deploy)->value();
         QVERIFY(planned.plan.isEmpty());
@@ -118,8 +118,9 @@ private Q_SLOTS:
         stage.inject(lab::Mishap::ReadOnlyKey);
         stage.push(kFirst);
         const HealthItem item = stage.publishing();
-        QCOMPARE(publishingCaption(item), u"Placeholder runs, newest is 1a2b3c4"_s);
+        QCOMPARE(item.caption, u"Placeholder runs, newest is 1a2b3c4"_s);
         CASTELLO_SAYS(explained(item), u"the deploy key is read-only");
+        CASTELLO_SAYS(item.words, u"ImageUpdateAutomation "_s + stage.castle.name);
         QCOMPARE(item.diagnosis.remedy.command->kind, Suggestion::DeployKey);
         stage.universe.guests.mishaps = {};
         stage.settle();
@@ -133,13 +134,14 @@ private Q_SLOTS:
         stage.push(kFirst);
         CASTELLO_SAYS(explained(stage.publishing()), u"is private");
         CASTELLO_SAYS(explained(stage.publishing()), u"apps.site.credentials");
+        CASTELLO_SAYS(stage.publishing().words, u"ImageRepository site");
         stage.castle.secrets.cluster
             = u"age1qglrhuy9luggpjvygmf3kk9fnlr87yawae94rn32mhykptu74vhsjcgw2m"_s;
         stage.castle.apps[u"site"_s].credentials = u"registry-site"_s;
         stage.keys->entries.insert(u"registry-site"_s, Secret("me:canary"));
         QCOMPARE(deployFailure(stage), QString());
         stage.settle();
-        QCOMPARE(publishingCaption(stage.publishing()), u"Runs 1a2b3c4, the newest"_s);
+        QCOMPARE(stage.publishing().caption, u"Runs 1a2b3c4, the newest"_s);
         QVERIFY(stage.isAtRest());
         const lab::ObjectStore &objects = stage.cluster().objects;
         const QJsonObject workload

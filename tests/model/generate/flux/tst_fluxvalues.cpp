@@ -56,11 +56,11 @@ private Q_SLOTS:
     void redirectsOnlyToACertificate()
     {
         const QString path = u"values.ports.web.http.redirections.entryPoint.permanent"_s;
-        QCOMPARE(release(u"traefik", path), u"false");
+        QCOMPARE(release(u"traefik", path), u"false"_s);
         m_castle.components.certManager->issuer = AcmeIssuer::Production;
-        QCOMPARE(release(u"traefik", path), u"true");
+        QCOMPARE(release(u"traefik", path), u"true"_s);
         m_castle.components.certManager.reset();
-        QCOMPARE(release(u"traefik", u"values.ports.web.http"_s), u"-");
+        QCOMPARE(release(u"traefik", u"values.ports.web.http"_s), u"-"_s);
     }
 
     void allowsLongUploads()
@@ -72,9 +72,9 @@ private Q_SLOTS:
 
     void servesTraefiksDashboardOnlyWhenAsked()
     {
-        QCOMPARE(release(u"traefik", u"values.ingressRoute"_s), u"-");
+        QCOMPARE(release(u"traefik", u"values.ingressRoute"_s), u"-"_s);
         m_castle.components.traefik->hasDashboard = true;
-        QCOMPARE(release(u"traefik", u"values.ingressRoute.dashboard.enabled"_s), u"true");
+        QCOMPARE(release(u"traefik", u"values.ingressRoute.dashboard.enabled"_s), u"true"_s);
     }
 
     void findsWhatPrunesClaimsHoweverItIsWritten()
@@ -94,24 +94,25 @@ private Q_SLOTS:
 
     void waitsForAddressesInWordsThatFluxKnows()
     {
-        QCOMPARE(release(u"traefik", u"waitStrategy.name"_s), u"legacy");
-        QCOMPARE(release(u"notes", u"waitStrategy.name"_s), u"legacy");
+        QCOMPARE(release(u"traefik", u"waitStrategy.name"_s), u"legacy"_s);
+        QCOMPARE(release(u"notes", u"waitStrategy.name"_s), u"legacy"_s);
         m_castle.versions.flux = u"v2.7.5"_s;
-        QCOMPARE(release(u"traefik", u"waitStrategy"_s), u"-");
+        QCOMPARE(release(u"traefik", u"waitStrategy"_s), u"-"_s);
     }
 
     void checksDnsChallengesOutsideTheHouse()
     {
         const QString path = u"values.dns01RecursiveNameserversOnly"_s;
-        QCOMPARE(release(u"cert-manager", path), u"-");
+        QCOMPARE(release(u"cert-manager", path), u"-"_s);
         m_castle.components.certManager->challenge = AcmeChallenge::Cloudflare;
-        QCOMPARE(release(u"cert-manager", path), u"true");
+        QCOMPARE(release(u"cert-manager", path), u"true"_s);
     }
 
     void longhornChecksUpgradesAndDeletesNoPods()
     {
-        QCOMPARE(release(u"longhorn", u"values.preUpgradeChecker"_s), u"-");
-        QCOMPARE(release(u"longhorn", u"values.defaultSettings.nodeDownPodDeletionPolicy"_s), u"-");
+        QCOMPARE(release(u"longhorn", u"values.preUpgradeChecker"_s), u"-"_s);
+        QCOMPARE(
+            release(u"longhorn", u"values.defaultSettings.nodeDownPodDeletionPolicy"_s), u"-"_s);
         QCOMPARE(release(u"longhorn",
                      u"values.defaultSettings.storageReservedPercentageForDefaultDisk"_s),
             u"10");
@@ -124,14 +125,14 @@ private Q_SLOTS:
     /// Those of the first release, whatever new castles get by now.
     void castlesWithoutALockKeepTheirVersions()
     {
-        QCOMPARE(versionOf(m_castle, Product::MetalLb), u"0.16.1");
-        QCOMPARE(versionOf(m_castle, Product::Traefik), u"41.3.0");
-        QCOMPARE(versionOf(m_castle, Product::CertManager), u"v1.21.1");
-        QCOMPARE(versionOf(m_castle, Product::MetricsServer), u"3.13.1");
-        QCOMPARE(versionOf(m_castle, Product::Monitoring), u"88.5.3");
-        QCOMPARE(versionOf(m_castle, Product::GatewayApi), u"v1.5.1");
+        QCOMPARE(versionOf(m_castle, Product::MetalLb), u"0.16.1"_s);
+        QCOMPARE(versionOf(m_castle, Product::Traefik), u"41.3.0"_s);
+        QCOMPARE(versionOf(m_castle, Product::CertManager), u"v1.21.1"_s);
+        QCOMPARE(versionOf(m_castle, Product::MetricsServer), u"3.13.1"_s);
+        QCOMPARE(versionOf(m_castle, Product::Monitoring), u"88.5.3"_s);
+        QCOMPARE(versionOf(m_castle, Product::GatewayApi), u"v1.5.1"_s);
         m_castle.versions.traefik = u"42.0.0"_s;
-        QCOMPARE(specOf(m_castle, u"OCIRepository", u"traefik", u"ref.tag"_s), u"42.0.0");
+        QCOMPARE(specOf(m_castle, u"OCIRepository", u"traefik", u"ref.tag"_s), u"42.0.0"_s);
     }
 
     void findsAChartHoweverItIsWritten()
